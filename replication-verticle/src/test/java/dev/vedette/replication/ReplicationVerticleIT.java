@@ -183,7 +183,7 @@ class ReplicationVerticleIT {
                 socket.write("+OK\r\n");
                 return;
             }
-            ReplicaProfile profile = new ReplicaProfile(ServerVersion.VEDETTE, ServerVersion.VEDETTE, Map.of(), false);
+            ReplicaProfile profile = new ReplicaProfile(ServerVersion.VEDETTE, ServerVersion.VEDETTE, Map.of());
             send(new ToReplication.ReplicaLink(
                     1,
                     socket,
@@ -198,6 +198,7 @@ class ReplicationVerticleIT {
                     false,
                     SnapshotContents.ALL,
                     profile,
+                    false,
                     false));
         });
     }

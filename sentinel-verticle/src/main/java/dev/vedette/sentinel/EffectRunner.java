@@ -104,6 +104,7 @@ final class EffectRunner {
             case Effect.CatchUp order ->
                 nodeCommands.catchUp(
                         order.link(), shown(order.source()), order.source().port());
+            case Effect.AcceptMaster order -> nodeCommands.acceptMaster(order.link(), order.replid());
             case Effect.RewriteConfig order -> nodeCommands.rewriteConfig(order.link());
             case Effect.Unpause order -> nodeCommands.unpause(order.link());
             case Effect.AbortHandover order -> nodeCommands.abortHandover(order.link());

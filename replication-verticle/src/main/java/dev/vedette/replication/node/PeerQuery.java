@@ -9,6 +9,7 @@ import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,17 +23,28 @@ public final class PeerQuery {
 
     private PeerQuery() {}
 
-    /** Like {@link #send}, after a login with masteruser and masterauth. The reply to AUTH is left out. */
-    public static Future<List<Reply>> sendLoggedIn(
-            Vertx vertx, ReplicationConfig config, String host, int port, List<List<String>> commands) {
+    /** Returns the commands, preceded by a login with masteruser and masterauth if there is a password. */
+    public static List<List<String>> afterLogin(ReplicationConfig config, List<List<String>> commands) {
         List<List<String>> all = new ArrayList<>(commands);
         String password = config.masterAuth();
         String user = config.masterUser();
         if (password != null) {
             all.addFirst(user == null ? List.of("AUTH", password) : List.of("AUTH", user, password));
         }
-        return send(vertx, config, host, port, all)
-                .map(replies -> replies.subList(replies.size() - commands.size(), replies.size()));
+        return all;
+    }
+
+    /**
+     * Returns the text of a reply to INFO.
+     *
+     * @throws IllegalArgumentException if it is an error, or has another type
+     */
+    public static String infoText(Reply reply) {
+        return switch (reply) {
+            case Reply.Bulk(byte[] bytes) -> new String(bytes, StandardCharsets.UTF_8);
+            case Reply.Error(String error) -> throw new IllegalArgumentException(error);
+            case Reply other -> throw new IllegalArgumentException("unexpected reply to INFO: " + other);
+        };
     }
 
     /**

@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.node.PeerQuery;
 import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
@@ -12,10 +13,11 @@ import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.Requirement;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A replica is disconnected before the first such command. Its next PSYNC gets a full sync if it can hold the
  * dataset, and otherwise an error with the reason. A replica is probed when its modules, or a version that it did not
  * announce, first matter.
+ *
+ * <p>Redis and Valkey also accept any full sync, so a master that has restarted empty must withhold it from the last copy of its data.
  */
 final class Compatibility {
 
@@ -32,8 +36,6 @@ final class Compatibility {
 
     /** The command at which a replica's stream was stopped. */
     private record Stop(long position, Requirement requirement) {}
-
-    private record Abilities(ServerVersion version, Set<BundledModule> modules) {}
 
     private final ServerServices node;
     private final Replicas replicas;
@@ -50,17 +52,42 @@ final class Compatibility {
         config = newConfig;
     }
 
-    /** Runs {@code admit} after the replica has been probed, or at once if the results do not matter yet. */
+    /** Runs {@code admit} unless the sync is withheld: after a probe of the replica, or at once if its results do not matter yet. */
     void beforeSync(ServedReplica replica, Runnable admit) {
+        if (replica.link.mayHoldLostData() && !ServerVersion.VEDETTE.equals(replica.version)) {
+            probe(replica, true, probe -> admitUnlessLastCopy(replica, probe.data(), admit));
+            return;
+        }
         Stop stop = stopsByReplica.get(replica.name);
         if ((stop != null && replica.needsProbeFor(stop.requirement()))
                 || replica.link.profile().features().keySet().stream()
                         .map(DataFeature::requirement)
                         .anyMatch(replica::needsProbeFor)) {
-            probe(replica, admit);
+            probe(replica, false, _ -> admit.run());
         } else {
             admit.run();
         }
+    }
+
+    /** The replica keeps its data after the error, and retries every second. */
+    private void admitUnlessLastCopy(ServedReplica replica, ReplicaProbe.Data data, Runnable admit) {
+        // A server that has never replicated requests the offset 1.
+        if (data == ReplicaProbe.Data.EXPENDABLE || (data == ReplicaProbe.Data.UNKNOWN && replica.link.offset() <= 1)) {
+            admit.run();
+            return;
+        }
+        String reason = "this master has restarted empty, and the sentinels can promote the replica's data";
+        if (data == ReplicaProbe.Data.PROMOTABLE) {
+            node.store().tell(new ToStore.LastCopyFound(replica.link.replid()));
+        } else {
+            reason =
+                    "this master restarted empty less than a minute ago, and cannot rule out that the replica has its data";
+        }
+        node.log().log(
+                WARNING,
+                "Full resync refused to replica " + replica.name + ": " + reason
+                        + ". To sync anyway, run CONFIG SET replica-refuse-empty-master no on this master");
+        replicas.refuse(replica, "-NOMASTERLINK Can't SYNC: " + reason + "\r\n");
     }
 
     /** Returns false if a partial resync would stop at the same command as the replica's previous connection. */
@@ -112,7 +139,7 @@ final class Compatibility {
      */
     void stopped(ServedReplica replica, long position, Requirement requirement, Runnable resume) {
         if (replica.needsProbeFor(requirement)) {
-            probe(replica, resume);
+            probe(replica, false, _ -> resume.run());
             return;
         }
         node.log().log(
@@ -127,24 +154,26 @@ final class Compatibility {
         replica.write("", node.nowMillis()).onComplete(sent -> replicas.close(replica));
     }
 
-    private void probe(ServedReplica replica, Runnable then) {
-        PeerQuery.send(node.vertx(), config, replica.link.host(), replica.link.listeningPort(), VersionProbe.commands())
-                .map(replies -> new Abilities(VersionProbe.version(replies), VersionProbe.modules(replies)))
+    private void probe(ServedReplica replica, boolean checksData, Consumer<ReplicaProbe> then) {
+        List<List<String>> commands =
+                ReplicaProbe.commands(checksData ? PeerQuery.afterLogin(config, ReplicaProbe.DATA_QUERIES) : List.of());
+        PeerQuery.send(node.vertx(), config, replica.link.host(), replica.link.listeningPort(), commands)
+                .map(replies -> ReplicaProbe.of(replies, checksData))
                 .onComplete(probed -> {
-                    Abilities found = probed.succeeded() ? probed.result() : assumed(replica, probed.cause());
+                    ReplicaProbe found = probed.succeeded() ? probed.result() : assumed(replica, probed.cause());
                     if (replica.version == null) {
                         replica.version = found.version();
                         replica.versionAssumed = probed.failed();
                     }
                     replica.modules = found.modules();
                     if (!replica.isGone()) {
-                        then.run();
+                        then.accept(found);
                     }
                 });
     }
 
     /** Returns the announced or configured version, with the modules that it includes by default. */
-    private Abilities assumed(ServedReplica replica, Throwable probeFailure) {
+    private ReplicaProbe assumed(ServedReplica replica, Throwable probeFailure) {
         ServerVersion version = Objects.requireNonNullElse(
                 replica.version, replica.link.profile().assumed());
         node.log().log(
@@ -152,7 +181,7 @@ final class Compatibility {
                 "Could not query the version of replica " + replica.name + " (" + ServerServices.reason(probeFailure)
                         + "); assuming " + version);
         // A wrong guess about a Vedette loses no data: it stops at an unknown command, and does not acknowledge it.
-        return new Abilities(version, BundledModule.includedIn(version));
+        return new ReplicaProbe(version, BundledModule.includedIn(version), ReplicaProbe.Data.EXPENDABLE);
     }
 
     private static String describe(ServedReplica replica) {

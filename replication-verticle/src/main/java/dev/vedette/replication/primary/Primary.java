@@ -13,10 +13,8 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.backlog.ReplicationHistory;
-import dev.vedette.replication.node.PeerQuery;
 import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -91,34 +89,7 @@ public final class Primary {
     public void attach(ReplicaLink link) {
         ServedReplica replica = new ServedReplica(link, node.context(), node.traffic(), node.nowMillis());
         listen(replica);
-        if (link.profile().mayHoldLostData() && !ServerVersion.VEDETTE.equals(replica.version)) {
-            admitUnlessLastCopy(replica);
-        } else {
-            compatibility.beforeSync(replica, () -> admit(replica));
-        }
-    }
-
-    /** The replica keeps its data after the error, and retries every second. */
-    private void admitUnlessLastCopy(ServedReplica replica) {
-        ReplicaLink link = replica.link;
-        PeerQuery.sendLoggedIn(node.vertx(), config, link.host(), link.listeningPort(), LastCopyProbe.COMMANDS)
-                .map(LastCopyProbe::needsProtection)
-                .otherwise(false)
-                .onSuccess(protect -> {
-                    if (replica.isGone()) {
-                        return;
-                    }
-                    if (!protect) {
-                        compatibility.beforeSync(replica, () -> admit(replica));
-                        return;
-                    }
-                    String reason = "this master has restarted empty, and the sentinels can promote the replica's data";
-                    node.log().log(
-                            WARNING,
-                            "Full resync refused to replica " + replica.name + ": " + reason
-                                    + ". To sync anyway, run CONFIG SET replica-refuse-empty-master no on this master");
-                    replicas.refuse(replica, "-NOMASTERLINK Can't SYNC: " + reason + "\r\n");
-                });
+        compatibility.beforeSync(replica, () -> admit(replica));
     }
 
     private void admit(ServedReplica replica) {

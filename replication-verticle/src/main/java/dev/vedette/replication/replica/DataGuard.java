@@ -41,6 +41,8 @@ final class DataGuard {
     private String restartedReplid = "";
 
     private long restartedMillis;
+    /** The ID of the master whose INFO has shown that it lost its data. */
+    private String emptiedReplid = "";
 
     DataGuard(ServerServices node) {
         this.node = node;
@@ -75,7 +77,11 @@ final class DataGuard {
     private Future<Void> check(
             ReplicationConfig config, Follow master, StreamIdentity mine, String replid, MasterInfo info) {
         String finding = "is empty (or recently started empty) and lacks this replica's replication history";
-        boolean lostData = !master.fenced() && info.lostDataOf(mine);
+        // Redis with an AOF shows its empty start only until its first write.
+        boolean lostData = !master.fenced()
+                && (info.lostDataOf(mine)
+                        || (replid.equals(emptiedReplid) && info.sharedWith(mine) == MasterInfo.UNRELATED));
+        emptiedReplid = lostData ? replid : "";
         if (config.refuseEmptyMaster()
                 && info.empty()
                 && info.sharedWith(mine) == MasterInfo.UNRELATED

@@ -2,10 +2,8 @@ package dev.vedette.replication.replica;
 
 import dev.vedette.replication.node.PeerQuery;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -22,16 +20,10 @@ final class MasterInfoQuery {
     static Future<MasterInfo> ask(Vertx vertx, ReplicationConfig config, String host, int port) {
         List<List<String>> commands =
                 SECTIONS.stream().map(section -> List.of("INFO", section)).toList();
-        return PeerQuery.sendLoggedIn(vertx, config, host, port, commands)
-                .map(replies -> MasterInfo.of(
-                        replies.stream().map(MasterInfoQuery::text).collect(Collectors.joining("\r\n"))));
-    }
-
-    private static String text(Reply reply) {
-        return switch (reply) {
-            case Reply.Bulk(byte[] bytes) -> new String(bytes, StandardCharsets.UTF_8);
-            case Reply.Error(String error) -> throw new IllegalArgumentException(error);
-            case Reply other -> throw new IllegalArgumentException("unexpected reply to INFO: " + other);
-        };
+        return PeerQuery.send(vertx, config, host, port, PeerQuery.afterLogin(config, commands))
+                .map(replies -> MasterInfo.of(replies.stream()
+                        .skip(replies.size() - commands.size())
+                        .map(PeerQuery::infoText)
+                        .collect(Collectors.joining("\r\n"))));
     }
 }

@@ -159,24 +159,24 @@ class StreamScannerTest {
 
     @Test
     void theProbeFindsModulesWhateverTheVersion() {
-        List<Reply> replies = VersionProbe.commands().stream()
+        List<Reply> replies = ReplicaProbe.commands(List.of()).stream()
                 .<Reply>map(command -> new Reply.Error(
                         command.equals(List.of("JSON.GET"))
                                 ? "NOAUTH Authentication required."
                                 : "ERR unknown command 'x'"))
                 .toList();
-        assertEquals(ServerVersion.redis(7, 0), VersionProbe.version(replies));
-        assertEquals(Set.of(BundledModule.JSON), VersionProbe.modules(replies));
+        assertEquals(ServerVersion.redis(7, 0), ReplicaProbe.version(replies));
+        assertEquals(Set.of(BundledModule.JSON), ReplicaProbe.modules(replies));
     }
 
     @Test
     void theProbeFindsTheNewestVersionWhoseCommandsExist() {
-        List<Reply> replies = new ArrayList<>(
-                Collections.nCopies(VersionProbe.commands().size(), new Reply.Error("ERR unknown command 'x'")));
-        assertEquals(ServerVersion.redis(7, 0), VersionProbe.version(replies));
+        List<Reply> replies = new ArrayList<>(Collections.nCopies(
+                ReplicaProbe.commands(List.of()).size(), new Reply.Error("ERR unknown command 'x'")));
+        assertEquals(ServerVersion.redis(7, 0), ReplicaProbe.version(replies));
         Collections.fill(replies.subList(0, 2), new Reply.Error("ERR wrong number of arguments for 'x' command"));
-        assertEquals(ServerVersion.redis(7, 4), VersionProbe.version(replies));
+        assertEquals(ServerVersion.redis(7, 4), ReplicaProbe.version(replies));
         replies.set(0, new Reply.Error("DENIED Redis is running in protected mode"));
-        assertThrows(IllegalArgumentException.class, () -> VersionProbe.version(replies));
+        assertThrows(IllegalArgumentException.class, () -> ReplicaProbe.version(replies));
     }
 }

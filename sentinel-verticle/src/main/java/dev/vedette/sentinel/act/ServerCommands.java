@@ -39,6 +39,11 @@ public final class ServerCommands {
         send(link, "SLAVEOF", host + ":" + port, "CATCHUP");
     }
 
+    /** Ends the server's refusal of a full sync from the emptied master with this replication ID. */
+    public void acceptMaster(LinkId.ToNode link, String replid) {
+        send(link, "SLAVEOF", replid, "ACCEPT");
+    }
+
     /** Disconnects a server's clients, so that they look up the master or a replica again. */
     public void disconnectClients(LinkId.ToNode link) {
         send(link, "CLIENT", "KILL", "TYPE", "normal");

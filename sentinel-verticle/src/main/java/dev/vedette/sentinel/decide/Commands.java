@@ -129,7 +129,7 @@ final class Commands {
         Address deposed = master.deposed();
         Replica former = deposed == null ? null : master.replicas().get(deposed);
         return !FailoverSteps.isAvailable(master)
-                || master.restart() != null
+                || LostData.isChecking(master)
                 || !master.forgotten().isEmpty()
                 || (former != null && !isUnreachable(former));
     }

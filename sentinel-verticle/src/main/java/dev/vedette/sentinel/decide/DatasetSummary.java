@@ -10,7 +10,8 @@ package dev.vedette.sentinel.decide;
  * @param keys the key count over all databases; {@link #KEYS_UNKNOWN} during loading or if INFO omits it
  * @param loadedNothing true if the node reports that it loaded no data at startup. Always false with AOF enabled,
  *     unless the node reports started_empty, because Redis does not report how many keys the AOF contained
- * @param refusedReplid the replication ID of a master that this replica refuses because it has just restarted empty; otherwise empty
+ * @param refusedReplid the replication ID of the server with which this one refuses a full sync, because the master of the two has restarted
+ *     empty; otherwise empty
  * @param young true if the node started less than {@link #YOUNG_SECONDS} ago
  */
 public record DatasetSummary(

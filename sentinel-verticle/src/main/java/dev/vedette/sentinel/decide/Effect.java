@@ -142,6 +142,9 @@ public sealed interface Effect {
     /** Sends {@code SLAVEOF source CATCHUP}, which briefly delays the link's later commands. The reply is ignored. */
     record CatchUp(LinkId.ToNode link, Address source) implements Effect {}
 
+    /** Sends {@code SLAVEOF replid ACCEPT}, which ends the refusal of a full sync from that emptied master. The reply is ignored. */
+    record AcceptMaster(LinkId.ToNode link, String replid) implements Effect {}
+
     /** Sends CONFIG REWRITE. */
     record RewriteConfig(LinkId.ToNode link) implements Effect {}
 

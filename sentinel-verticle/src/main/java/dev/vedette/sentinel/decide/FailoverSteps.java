@@ -100,8 +100,13 @@ final class FailoverSteps {
             return abort(t, reported, 0, Election.electionMs(t, master) + t.at.random(Rules.MAX_DESYNC_MS));
         }
         // A server that is a master already may be a deposed one, which lacks the writes of a master that is returning.
-        if (chosen.node().role() == Info.Role.MASTER && master.quorum() == null && masterIsBackForOthers(master)) {
-            return masterIsBack(t, master);
+        if (chosen.node().role() == Info.Role.MASTER && master.quorum() == null) {
+            if (masterIsBackForOthers(master)) {
+                return masterIsBack(t, master);
+            }
+            if (isSuspectedByMinority(t, master)) {
+                return master;
+            }
         }
         t.warn("+selected-slave", master, chosen);
         chosen = chosen.with(Reconf.PROMOTED, t.now());
@@ -381,6 +386,14 @@ final class FailoverSteps {
         return !master.failover().forced()
                 && !master.down().down()
                 && master.node().role() == Info.Role.MASTER;
+    }
+
+    /** A quorum below the majority may be a few sentinels that a network partition has left with outdated suspicions. */
+    private static boolean isSuspectedByMinority(StepContext t, Master master) {
+        return !master.failover().forced()
+                && master.node().role() == Info.Role.MASTER
+                && !LostData.isCertain(master)
+                && FailureDetection.downReports(t, master) < master.majority();
     }
 
     private static Master masterIsBack(StepContext t, Master master) {

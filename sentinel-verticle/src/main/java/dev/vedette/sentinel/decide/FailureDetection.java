@@ -123,7 +123,8 @@ final class FailureDetection {
 
     // ------------------------------------------------------------------ objectively down
 
-    private static Master objectively(StepContext t, Master master) {
+    /** Returns how many sentinels report the master as down, or 0 if this one does not. */
+    static int downReports(StepContext t, Master master) {
         int agreeing = 0;
         if (master.node().health().down()) {
             agreeing = 1;
@@ -133,6 +134,11 @@ final class FailureDetection {
                 }
             }
         }
+        return agreeing;
+    }
+
+    private static Master objectively(StepContext t, Master master) {
+        int agreeing = downReports(t, master);
         int quorum = master.settings().quorum();
         boolean down = agreeing > 0 && agreeing >= quorum;
         if (down == master.down().down()) {

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>Each sentinel decides from its own INFO replies, and the usual ODOWN quorum applies. A sentinel that did not know the
- * master before its restart relies on a replica that refuses the master for that reason.
+ * master before its restart takes the former history from a replica that has not synced with it.
+ *
+ * <p>Vedette servers refuse that sync until the failover. If there will be none, the sentinel ends the refusal.
  */
 final class LostData {
 
@@ -39,7 +41,9 @@ final class LostData {
     /** Starts the data-loss check after the master's run_id has changed. */
     static Master restarted(StepContext t, Master master) {
         MasterRestart earlier = master.restart();
-        DatasetSummary before = earlier == null ? master.node().contents() : earlier.before();
+        DatasetSummary before = earlier != null && isChecking(master)
+                ? earlier.before()
+                : master.node().contents();
         if (before.replid().isEmpty() || !master.settings().failoverEmptied() || master.quorum() != null) {
             return master;
         }
@@ -71,13 +75,13 @@ final class LostData {
     /** Decides from the replicas' latest INFO replies whether the master lost data. */
     static Master evaluate(StepContext t, Master master) {
         MasterRestart restart = master.restart();
-        if (restart == null) {
+        if (restart == null || restart.stage() == Stage.DELETED) {
             return reportedByReplica(t, master);
         }
         if (restart.stage() == Stage.LOADING) {
             return master;
         }
-        if (!master.settings().failoverEmptied()) {
+        if (!master.settings().failoverEmptied() || master.quorum() != null) {
             return master.withRestart(null);
         }
         boolean answersMissing = answersMissing(master, restart);
@@ -91,43 +95,88 @@ final class LostData {
         if (answersMissing && t.at.since(restart.sinceMs()) <= master.settings().downAfterMs()) {
             return restart.stage() == Stage.EMPTY ? master : master.withRestart(restart.to(Stage.EMPTY));
         }
-        if (restart.before().keys() > 0 && !wasEmptied(master, restart)) {
+        MasterRestart deletion = deletion(master, restart);
+        if (restart.before().keys() > 0 && deletion == null) {
             t.log("The " + t.name(master) + " was restarted without its data, and no promotable replica"
                     + " still has the data; not starting a failover");
         }
-        return master.withRestart(null);
+        return master.withRestart(deletion);
     }
 
-    /**
-     * Takes the lost dataset from a replica that refuses the master. A master that another replica has accepted stays, unless that
-     * replica has just restarted too, and so may have had nothing to protect.
-     */
+    /** Checks a master whose restart this sentinel has missed, or whose replica has returned after the check. */
     private static Master reportedByReplica(StepContext t, Master master) {
-        String replid = master.node().contents().replid();
+        MonitoredServer server = master.node();
+        if (server.contents().replid().isEmpty() || server.role() != Role.MASTER || master.quorum() != null) {
+            return master;
+        }
         Replica witness = null;
         for (Replica replica : master.replicas()) {
-            DatasetSummary its = replica.node().contents();
-            if (its.replid().equals(replid) && !its.young()) {
-                return master;
-            }
-            // A server that has just joined with unrelated data refuses a new master too.
-            boolean member = replica.reported().linkDownMs() >= 0
-                    || replica.node().roleSinceMs() <= master.node().roleSinceMs();
-            if (member && its.refusedReplid().equals(replid) && (witness == null || isFurther(replica, witness))) {
+            if (isWitness(master, replica) && (witness == null || isFurther(replica, witness))) {
                 witness = replica;
             }
         }
-        if (witness == null
-                || replid.isEmpty()
-                || master.node().role() != Role.MASTER
-                || !master.settings().failoverEmptied()
-                || master.quorum() != null) {
+        if (witness == null || !master.settings().failoverEmptied()) {
+            endRefusals(t, master);
             return master;
         }
-        MasterRestart restart = new MasterRestart(
-                witness.node().contents(), Stage.EMPTY, master.node().roleSinceMs());
-        Replica holder = answersMissing(master, restart) ? null : holder(t, master, restart);
-        return holder == null ? master : lost(t, master, restart, holder);
+        MasterRestart restart = new MasterRestart(witness.node().contents(), Stage.EMPTY, server.roleSinceMs());
+        if (answersMissing(master, restart)) {
+            return master;
+        }
+        Replica holder = holder(t, master, restart);
+        return holder == null ? master.withRestart(deletion(master, restart)) : lost(t, master, restart, holder);
+    }
+
+    /** Returns true if the replica shows that the master has restarted without the group's data, and can replace it. */
+    private static boolean isWitness(Master master, Replica replica) {
+        DatasetSummary masters = master.node().contents();
+        DatasetSummary its = replica.node().contents();
+        if (its.keys() <= 0
+                || its.offset() <= masters.sharedWith(its.replid())
+                || replica.node().role() != Role.REPLICA
+                || replica.node().health().down()
+                || replica.reported().linkUp()
+                || replica.reported().priority() == 0
+                || hasMissedDeletion(master, its)) {
+            return false;
+        }
+        boolean knownFromStart = replica.node().roleSinceMs() <= master.node().roleSinceMs();
+        if (its.refusedReplid().equals(masters.replid()) || its.hasId(masters.refusedReplid())) {
+            // The sync of a server that has just joined with unrelated data is refused too.
+            return knownFromStart
+                    || replica.reported().linkDownMs() >= 0
+                    || its.hasId(replica.lastSync().replid());
+        }
+        // Redis reports no refusal, and neither does a server that may not read the other's INFO.
+        return knownFromStart
+                && replica.lastSync().replid().isEmpty()
+                && masters.young()
+                && masters.loadedNothing()
+                && masters.replid2().isEmpty()
+                && !its.hasId(masters.replid())
+                && master.node().address().equals(replica.reported().master());
+    }
+
+    private static boolean hasMissedDeletion(Master master, DatasetSummary its) {
+        MasterRestart deletion = master.restart();
+        return deletion != null
+                && its.isOfHistory(deletion.before())
+                && its.offset() <= deletion.before().offset();
+    }
+
+    /** Lets the refused syncs start, once a replica with the lost data has had a minute to return. Acts once per INFO reply. */
+    private static void endRefusals(StepContext t, Master master) {
+        if (!master.node().contents().young() && FailureDetection.looksSane(t, master)) {
+            endRefusal(t, master, master.node());
+            master.replicas().forEach(replica -> endRefusal(t, master, replica.node()));
+        }
+    }
+
+    private static void endRefusal(StepContext t, Master master, MonitoredServer server) {
+        if (server.infoMs() == t.now() && !server.contents().refusedReplid().isEmpty()) {
+            t.act(new Effect.AcceptMaster(
+                    master.linkTo(server.address()), master.node().contents().replid()));
+        }
     }
 
     private static Master lost(StepContext t, Master master, MasterRestart restart, Replica holder) {
@@ -140,6 +189,12 @@ final class LostData {
                         + holder.address().port() + " still has "
                         + holder.node().contents().keys() + " keys");
         return master.withRestart(restart.to(Stage.LOST));
+    }
+
+    /** Returns true from a restart of the master until it is replaced, or known not to have lost data. */
+    static boolean isChecking(Master master) {
+        MasterRestart restart = master.restart();
+        return restart != null && restart.stage() != Stage.DELETED;
     }
 
     /** Returns true if data loss is confirmed, which makes the master subjectively down. */
@@ -164,7 +219,7 @@ final class LostData {
      * Returns the promotable replica with the most of the lost data, or null if no data was lost or no replica has it.
      */
     private static @Nullable Replica holder(StepContext t, Master master, MasterRestart restart) {
-        if (wasEmptied(master, restart)) {
+        if (deletion(master, restart) != null) {
             return null;
         }
         Replica best = null;
@@ -197,8 +252,8 @@ final class LostData {
                 && (before.keys() != 0 || its.offset() > before.offset());
     }
 
-    /** Returns true if the most up-to-date replica has no keys, so the data was deleted before the master's restart. */
-    private static boolean wasEmptied(Master master, MasterRestart restart) {
+    /** Returns the result of the check if the most up-to-date replica has no keys, so the data was deleted before the restart. */
+    private static @Nullable MasterRestart deletion(Master master, MasterRestart restart) {
         Replica furthest = null;
         for (Replica replica : master.replicas()) {
             if (hasReported(restart, replica)
@@ -207,7 +262,9 @@ final class LostData {
                 furthest = replica;
             }
         }
-        return furthest != null && furthest.node().contents().keys() == 0;
+        return furthest != null && furthest.node().contents().keys() == 0
+                ? new MasterRestart(furthest.node().contents(), Stage.DELETED, restart.sinceMs())
+                : null;
     }
 
     private static boolean isFurther(Replica a, Replica b) {

@@ -16,7 +16,9 @@ public record MasterRestart(DatasetSummary before, Stage stage, long sinceMs) {
         /** The master started empty. The replicas are being queried to find out whether it lost data. */
         EMPTY,
         /** A promotable replica has the lost data, so the master is treated as down. */
-        LOST
+        LOST,
+        /** The keys had been deleted before the restart. The check is over, and {@code before} is the replica that showed this. */
+        DELETED
     }
 
     MasterRestart to(Stage next) {

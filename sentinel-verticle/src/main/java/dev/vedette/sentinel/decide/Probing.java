@@ -76,7 +76,7 @@ final class Probing {
 
     private static long masterInfoPeriod(StepContext t, Master master) {
         boolean odd = master.node().role() != Info.Role.MASTER
-                || master.restart() != null
+                || LostData.isChecking(master)
                 || HandoverSteps.mayBePaused(master);
         return odd ? Math.min(URGENT_INFO_MS, t.rules.ms(Timer.INFO_PERIOD)) : t.rules.ms(Timer.INFO_PERIOD);
     }
@@ -90,7 +90,7 @@ final class Probing {
         }
         boolean urgent = master.node().health().down()
                 || replica.node().persistence().loadingIndexes()
-                || master.restart() != null
+                || LostData.isChecking(master)
                 || master.down().down()
                 || master.failover().inProgress()
                 || replica.reported().linkDownMs() != 0

@@ -132,7 +132,7 @@ final class InfoReader implements InfoFields.Visitor {
             case "master_replid" -> replid = value;
             case "master_replid2" -> replid2 = value;
             case "second_repl_offset" -> secondOffset = number(value);
-            case "master_refused_replid" -> refusedReplid = value;
+            case "master_refused_replid", "replica_refused_replid" -> refusedReplid = value;
             case "uptime_in_seconds" -> young = number(value) < DatasetSummary.YOUNG_SECONDS;
             case "started_empty" -> startedEmpty = number(value) != 0;
             case "loading" -> loading = number(value) != 0;

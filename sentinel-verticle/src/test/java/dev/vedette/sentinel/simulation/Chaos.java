@@ -64,6 +64,7 @@ public final class Chaos {
             node.refusesEmptyMaster = refusing;
             node.diskless = diskless;
             node.saves = !diskless;
+            node.youngMs /= 5;
             node.quietMs = random.nextLong(4000);
         }
         introduce(seed, sentinels);
@@ -406,13 +407,7 @@ public final class Chaos {
                     }
                 }
             }
-            case 20 -> {
-                SimNode node = node();
-                world.say("bus", "loses " + node.name());
-                for (SimSentinel sentinel : world.sentinels) {
-                    sentinel.feed(m -> new Event.MemberLeft(m, node.address));
-                }
-            }
+            case 20 -> node().leaveBus();
             case 21, 22 -> {
                 String group = groups.get(random.nextInt(groups.size()));
                 boolean all = random.nextBoolean();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Address;
+import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.sentinel.decide.Persisted;
@@ -124,6 +125,60 @@ final class Cluster {
                 assertEquals(node.address, master(i).currentAddress(), world::transcript);
             }
         }
+    }
+
+    /** Sends SENTINEL FAILOVER to this sentinel. */
+    Cluster requestFailover(int sentinel) {
+        sentinel(sentinel).feed(at -> new Event.FailoverRequested(at, 1, GROUP));
+        return this;
+    }
+
+    /** Lets a Redis master step down for a successor to which it cannot log in. */
+    void stickInHandover(SimNode master, SimNode successor) {
+        master.vedette = false;
+        master.wrongPassword = true;
+        assertNull(master.handOver(successor.address, 3000));
+        run(500);
+        assertEquals(successor.address, master.master, world::transcript);
+    }
+
+    /** Stops right after the action that has logged this text. */
+    void runUntil(String text) {
+        while (!world.transcript().contains(text)) {
+            assertTrue(world.runUntilLogged(1, 60_000), world::transcript);
+        }
+    }
+
+    /**
+     * Runs until the group has one master, which all running servers follow and all running sentinels name. Checks that it has the writes
+     * that Redis's rules keep, and returns it.
+     */
+    SimNode settle() {
+        for (int seconds = 0, calmSeconds = 0; calmSeconds < 3; seconds++) {
+            assertTrue(seconds < 240, world::transcript);
+            calmSeconds = run(1000).isSettled() ? calmSeconds + 1 : 0;
+        }
+        SimNode master = runningMasters().getFirst();
+        try {
+            world.writes.checkKeptBy(master);
+        } catch (AssertionError loss) {
+            throw new AssertionError(loss.getMessage() + "\n" + world.transcript(), loss);
+        }
+        return master;
+    }
+
+    private List<SimNode> runningMasters() {
+        return world.nodes.stream()
+                .filter(node -> node.up && node.master == null)
+                .toList();
+    }
+
+    private boolean isSettled() {
+        List<SimNode> masters = runningMasters();
+        return masters.size() == 1
+                && world.nodes.stream().allMatch(node -> !node.up || node.master == null || node.linkUp)
+                && world.sentinels.stream()
+                        .allMatch(sentinel -> !sentinel.up || sentinel.redisRules.namesOnly(masters.getFirst()));
     }
 
     void assertLogged(String text) {

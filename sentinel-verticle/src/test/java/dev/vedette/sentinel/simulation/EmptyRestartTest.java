@@ -1,6 +1,7 @@
 package dev.vedette.sentinel.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sentinels that did not see the master before its empty restart learn of the loss from the replicas. */
 class EmptyRestartTest {
@@ -34,8 +37,9 @@ class EmptyRestartTest {
         cluster.world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
     }
 
-    @Test
-    void theLastCopySurvivesAnEmptyRestartOfTheOtherTwoHosts() {
+    @ParameterizedTest
+    @ValueSource(longs = {7000, 600_000})
+    void theLastCopySurvivesAnEmptyRestartOfTheOtherTwoHosts(long sentinelsAwayMs) {
         Cluster cluster = Cluster.of(3, 2).start();
         SimNode survivor = cluster.node(6381);
         long data = survivor.data;
@@ -46,11 +50,79 @@ class EmptyRestartTest {
             node.crash();
             node.restart(true);
         }
-        cluster.run(7000);
+        cluster.run(sentinelsAwayMs);
         assertTrue(cluster.node(6380).linkUp, cluster.world::transcript);
         rebooted.forEach(SimSentinel::start);
         cluster.run(30_000).assertMaster(survivor);
         cluster.world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restartedSentinelsReplaceAMasterThatALongRunningReplicaHasAccepted(boolean reportsRefusal) {
+        Cluster cluster = Cluster.of(3, 2).start(70_000);
+        SimNode holder = cluster.node(6381);
+        long data = holder.data;
+        holder.refusesEmptyMaster = true;
+        holder.vedette = reportsRefusal;
+        cluster.world.sentinels.forEach(SimSentinel::crash);
+        cluster.node(6379).crash();
+        cluster.node(6379).restart(true);
+        cluster.run(5000);
+        assertEquals(0, cluster.node(6380).data);
+        cluster.world.sentinels.forEach(SimSentinel::start);
+        cluster.run(30_000).assertMaster(holder);
+        cluster.world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
+    }
+
+    @Test
+    void aReplicaThatReturnsAfterTheCheckStillReplacesTheMaster() {
+        Cluster cluster = Cluster.of(3, 2, 1, 1000).start();
+        SimNode holder = cluster.node(6381);
+        long data = holder.data;
+        holder.refusesEmptyMaster = true;
+        cluster.world.nodes.forEach(SimNode::crash);
+        cluster.run(3000).node(6379).restart(true);
+        cluster.run(20_000).assertMaster(cluster.node(6379));
+        holder.restart(false);
+        cluster.run(20_000).assertMaster(holder);
+        assertEquals(data, cluster.node(6379).data);
+    }
+
+    enum NoFailover {
+        PRIORITY_0,
+        DISABLED,
+        MISSED_FLUSHALL
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSentinelsEndARefusalThatLeadsToNoFailover(NoFailover reason) {
+        Cluster cluster = Cluster.of(3, 2).start();
+        SimNode master = cluster.node(6379);
+        SimNode refusing = cluster.node(6381);
+        refusing.refusesEmptyMaster = true;
+        switch (reason) {
+            case PRIORITY_0 -> {
+                refusing.priority = 0;
+                cluster.node(6380).priority = 0;
+            }
+            case DISABLED ->
+                cluster.world.sentinels.forEach(sentinel -> sentinel.feed(at ->
+                        new Event.SetOptions(at, 1, Cluster.GROUP, List.of(new Event.Setting.FailoverEmptied(false)))));
+            case MISSED_FLUSHALL -> {
+                refusing.lags = true;
+                master.flushAll();
+            }
+        }
+        cluster.run(11_000);
+        master.quietMs = 5000;
+        master.crash();
+        master.restart(true);
+        cluster.run(55_000);
+        assertFalse(refusing.linkUp, cluster.world::transcript);
+        cluster.run(20_000).assertMaster(master);
+        assertTrue(refusing.linkUp, cluster.world::transcript);
     }
 
     @Test
@@ -77,7 +149,7 @@ class EmptyRestartTest {
         cluster.run(200).sentinel(1).crash();
         master.crash();
         master.restart(true);
-        cluster.sentinel(1).start();
+        cluster.run(150).sentinel(1).start(); // before the replica that has the FLUSHALL has synced again
         cluster.run(15_000).assertMaster(master);
     }
 }

@@ -66,7 +66,7 @@ class InterruptedFailoverTest {
         if (failover == Failover.CRASH) {
             first.crash();
         } else {
-            request(cluster);
+            cluster.requestFailover(1);
         }
         if (!cluster.world.runUntilLogged(step, 2 * DOWN_AFTER_MS)) {
             return false;
@@ -86,10 +86,6 @@ class InterruptedFailoverTest {
         written.andNot(masters.getFirst().writes);
         assertTrue(written.isEmpty(), cluster.world::transcript);
         return true;
-    }
-
-    private static void request(Cluster cluster) {
-        cluster.sentinel(1).feed(at -> new Event.FailoverRequested(at, 1, GROUP));
     }
 
     private static void interrupt(Cluster cluster, Interruption interruption) {
@@ -143,7 +139,7 @@ class InterruptedFailoverTest {
         Cluster cluster = Cluster.of(1, 1).start();
         cluster.node(6381).crash();
         cluster.run(1000);
-        request(cluster);
+        cluster.requestFailover(1);
         cluster.run(1000);
         reset(cluster.sentinel(1));
         cluster.run(200).assertMaster(cluster.node(6380));

@@ -50,11 +50,11 @@ final class Invariants {
             saidConfigEpoch.remove(new Said(sentinel.id, removed.name()));
         }
         epochsNeverFall(sentinel, before, after, event instanceof Event.HostMoved);
+        sentinel.redisRules.observe(event, decision.effects());
         if (decision.effects().isEmpty()) {
             return;
         }
         savedFirst(sentinel, before, decision);
-        sentinel.redisRules.observe(event, decision.effects());
         for (Effect effect : decision.effects()) {
             check(sentinel, before, after, event, effect);
         }

@@ -1,58 +1,57 @@
 package dev.vedette.sentinel.simulation;
 
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.DownState;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
-import dev.vedette.sentinel.decide.Failover;
 import dev.vedette.sentinel.decide.Info;
-import dev.vedette.sentinel.decide.Master;
-import dev.vedette.sentinel.decide.MasterRestart;
-import dev.vedette.sentinel.decide.Moment;
-import dev.vedette.sentinel.decide.MonitoredServer;
-import dev.vedette.sentinel.decide.Persisted;
-import dev.vedette.sentinel.decide.Replica;
+import dev.vedette.sentinel.simulation.SentinelTraffic.Attempt;
+import dev.vedette.sentinel.simulation.SentinelTraffic.Group;
+import dev.vedette.sentinel.simulation.SentinelTraffic.Server;
+import dev.vedette.sentinel.simulation.SentinelTraffic.Subject;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one sentinel's decisions with Redis's rules. No promotion may lose writes that those rules would keep. A group may
  * stay without a master only if Redis's would too, or if that saves data and the log says so.
+ *
+ * <p>It judges by the simulated servers and network, and by the {@link SentinelTraffic}. It never reads the sentinel's state.
  */
 final class RedisRules {
 
+    /** How long the sentinels may act on a failure that has ended: the time for one election and its promotion in {@link Chaos}. */
+    private static final long FAILURE_NEWS_MS = 3000;
+
     private final SimSentinel sentinel;
-    private final Map<String, String> loggedReasons = new HashMap<>();
-    private final Set<String> selections = new HashSet<>();
+    private final SentinelTraffic traffic;
     /** The writes that each node had at its last INFO reply. */
     private final Map<SimNode, BitSet> reportedWrites = new HashMap<>();
     /** For each selected replica, the writes that its promotion must keep. */
     private final Map<SimNode, BitSet> toKeep = new HashMap<>();
 
     private BitSet pausedWrites = new BitSet();
-    private long nowMs;
 
     RedisRules(SimSentinel sentinel) {
         this.sentinel = sentinel;
+        traffic = new SentinelTraffic(sentinel);
     }
 
-    void observe(Event event, Iterable<Effect> effects) {
-        nowMs = event.at().monotonicMs();
+    void observe(Event event, List<Effect> effects) {
+        traffic.received(event, effects);
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Report report && report.type().equals("-failover-abort-no-good-slave")) {
-                loggedReasons.put(report.text().split(" ")[1], report.text());
-            } else if (effect instanceof Effect.Report report && report.type().equals("+selected-slave")) {
-                checkSelection(master(report.text().split(" ")[5]));
-            } else if (effect instanceof Effect.Report report
-                    && report.type().equals("+failover-state-wait-promotion")) {
-                checkPlanned(master(report.text().split(" ")[5]));
-                notePromotionOfAMaster(master(report.text().split(" ")[5]));
+            traffic.sent(effect);
+            if (effect instanceof Effect.Report report) {
+                if (report.type().equals("+selected-slave")) {
+                    checkSelection(Objects.requireNonNull(Subject.of(report.text())));
+                } else if (report.type().equals("+failover-state-wait-promotion")) {
+                    Subject promotion = Objects.requireNonNull(Subject.of(report.text()));
+                    checkPlanned(promotion, effects);
+                    notePromotionOfAMaster(promotion);
+                }
             }
         }
     }
@@ -72,162 +71,134 @@ final class RedisRules {
 
     /** Returns true if this sentinel names the node, also after a restart, and is not replacing it. */
     boolean namesOnly(SimNode node) {
-        Master master = sentinel.state.masters().get(node.group);
-        return master != null
-                && master.failover().promoted() == null
-                && candidates(node.group).allMatch(node.address::equals);
+        return traffic.group(node.group).attempt.selected == null
+                && traffic.candidates(node.group).allMatch(node.address::equals);
     }
 
     boolean isPromoting(SimNode node) {
-        Master master = sentinel.state.masters().get(node.group);
-        return master != null
-                && master.failover().state() == Failover.State.WAIT_PROMOTION
-                && node.address.equals(master.failover().promoted());
+        Attempt attempt = traffic.group(node.group).attempt;
+        return attempt.ordered && node.address.equals(attempt.selected);
     }
 
     boolean mayName(SimNode node) {
-        return candidates(node.group).anyMatch(node.address::equals);
-    }
-
-    /** Returns the addresses that this sentinel names, would name after a restart, or is about to name. */
-    private Stream<Address> candidates(String group) {
-        Master master = sentinel.state.masters().get(group);
-        Stream<Address> saved = sentinel.disk().masters().stream()
-                .filter(entry -> entry.name().equals(group))
-                .map(Persisted.Entry::address);
-        return master == null
-                ? saved
-                : Stream.concat(
-                        saved,
-                        Stream.of(master.currentAddress(), master.failover().promoted())
-                                .filter(Objects::nonNull));
-    }
-
-    private Master master(String group) {
-        return Objects.requireNonNull(sentinel.state.masters().get(group));
+        return traffic.candidates(node.group).anyMatch(node.address::equals);
     }
 
     private SimNode node(Address address) {
         return Objects.requireNonNull(sentinel.world.nodeAt(address));
     }
 
-    private boolean redisAccepts(Master master, Info info) {
-        DownState health = master.node().health();
-        long downMs = health.down() ? nowMs - health.downSinceMs() : 0;
-        return info.priority() != 0
-                && info.masterLinkDownMs() <= downMs + 10 * master.settings().downAfterMs();
+    private boolean redisAccepts(SimNode master, Info info) {
+        long nowMs = sentinel.world.now();
+        long downMs = nowMs - traffic.group(master.group).downSinceMs.getOrDefault(master.address, nowMs);
+        long downAfterMs = traffic.configuration(master.group).settings().downAfterMs();
+        return info.priority() != 0 && info.masterLinkDownMs() <= downMs + 10 * downAfterMs;
     }
 
-    private void checkSelection(Master master) {
-        Address promoted = master.failover().promoted();
-        MonitoredServer selected = promoted == null ? null : master.nodeAt(promoted);
-        Info chosen = selected == null ? null : selected.info();
-        MasterRestart restart = master.restart();
+    private void checkSelection(Subject selection) {
+        Group group = traffic.group(selection.group());
+        SimNode master = node(selection.master());
+        Info chosen = traffic.server(selection.address()).info;
         // After an empty restart of the master, Redis keeps none of the earlier writes.
-        if (chosen == null
-                || master.quorum() != null
-                || (restart != null && restart.stage() == MasterRestart.Stage.LOST)) {
+        if (chosen == null || group.quorumMode || master.lostData) {
             return;
         }
         require(redisAccepts(master, chosen), "it selected a replica that Redis would refuse");
-        if (!selections.add(master.name() + " " + master.failover().epoch())) {
+        if (group.attempt.selections > 1) {
             return; // Redis would have promoted the first selection at once.
         }
         BitSet kept = new BitSet();
-        toKeep.put(node(Objects.requireNonNull(promoted)), kept);
-        for (Replica replica : master.replicas()) {
-            Info other = replica.node().info();
-            boolean rival = other != null
-                    && replica.node().infoMs() >= master.failover().startedMs()
-                    && replica.node().link().connected()
-                    && replica.node().link().unansweredPingMs() == Moment.NEVER
-                    && other.masterLinkDownMs() >= 0
-                    && other.role() == Info.Role.REPLICA
-                    && redisAccepts(master, other);
-            if (other == null
-                    || !rival
-                    || chosen.role() != Info.Role.REPLICA
-                    || other.priority() > chosen.priority()
-                    || !other.contents().replid().equals(chosen.contents().replid())
-                    || !mayBeTarget(master, replica)) {
-                continue;
+        toKeep.put(node(selection.address()), kept);
+        for (Address address : traffic.configuration(master.group).replicas()) {
+            Server server = traffic.server(address);
+            Info other = server.info;
+            if (other != null
+                    && server.infoMs >= group.attempt.startedMs
+                    && server.replied
+                    && (group.targets.isEmpty() || group.targets.contains(address))
+                    && isRival(other, chosen)
+                    && redisAccepts(master, other)) {
+                kept.or(reportedWrites.get(node(address)));
+                // A linked replica still receives the writes that it lacks.
+                require(
+                        chosen.masterLinkUp() || other.offset() <= chosen.offset(),
+                        "Redis would select " + address + ", which has more writes");
             }
-            kept.or(reportedWrites.get(node(replica.address())));
-            // A linked replica still receives the writes that it lacks.
-            require(
-                    chosen.masterLinkUp() || other.offset() <= chosen.offset(),
-                    "Redis would select " + replica.address() + ", which has more writes");
         }
     }
 
-    /** Redis also promotes a former master that has not been demoted yet. SLAVEOF NO ONE then changes no role. */
-    private void notePromotionOfAMaster(Master master) {
-        Address promoted = master.failover().promoted();
-        SimNode old = node(master.node().address());
-        boolean seenDown = (master.node().role() == Info.Role.MASTER || old.master == null)
-                && (master.down().down()
-                        || (master.failover().forced() && master.node().health().down()));
-        boolean gone = old.master == null && !(old.up && sentinel.world.reachBothWays(sentinel.host, old.host));
-        boolean refused = master.failover().handover() == Failover.Handover.REFUSED;
-        if (promoted != null && node(promoted).master == null && (seenDown || gone || refused)) {
-            sentinel.world.writes.promoted(node(promoted), new BitSet());
+    /** Returns true if Redis would decide between the two by their offsets, or by priority for the first. */
+    private static boolean isRival(Info other, Info chosen) {
+        return other.role() == Info.Role.REPLICA
+                && chosen.role() == Info.Role.REPLICA
+                && other.masterLinkDownMs() >= 0
+                && other.priority() <= chosen.priority()
+                && other.contents().replid().equals(chosen.contents().replid());
+    }
+
+    /**
+     * Redis also promotes a former master that has not been demoted yet, if the current one has failed, or in a forced failover without a
+     * handover. SLAVEOF NO ONE then changes no role.
+     */
+    private void notePromotionOfAMaster(Subject promotion) {
+        SimNode promoted = node(promotion.address());
+        SimNode old = node(promotion.master());
+        Group group = traffic.group(promotion.group());
+        boolean forced = group.requested && (group.attempt.refused || !replies(old));
+        if (promoted.master == null && (forced || old.lostData || old.failedWithin(FAILURE_NEWS_MS))) {
+            sentinel.world.writes.promoted(promoted, new BitSet());
         }
     }
 
-    private static boolean mayBeTarget(Master master, Replica replica) {
-        return master.failover().targets().isEmpty()
-                || master.failover().targets().contains(replica.address());
+    private boolean replies(SimNode node) {
+        return sentinel.isConnectedTo(node) && sentinel.world.now() - traffic.server(node.address).pongMs < 1000;
     }
 
     /** A master that replies and offers FAILOVER must hand its writes over. */
-    private void checkPlanned(Master master) {
-        MonitoredServer old = master.node();
-        boolean replies = old.link().connected()
-                && nowMs - old.link().availableMs() < 1000
-                && !old.health().down();
-        if (master.failover().forced()
-                && master.quorum() == null
-                && replies
-                && old.role() == Info.Role.MASTER
-                && node(old.address()).handsOver) {
-            boolean paused = master.failover().handover() == Failover.Handover.PAUSED;
+    private void checkPlanned(Subject promotion, List<Effect> effects) {
+        Group group = traffic.group(promotion.group());
+        SimNode old = node(promotion.master());
+        Info info = traffic.server(old.address).info;
+        boolean healthy = replies(old) && !old.lostData && !old.failedWithin(FAILURE_NEWS_MS);
+        boolean offers = old.handsOver && old.master == null && info != null && info.role() == Info.Role.MASTER;
+        if (!group.requested || group.quorumMode || !healthy || !offers) {
+            return;
+        }
+        if (group.attempt.paused) {
+            toKeep.put(node(promotion.address()), pausedWrites);
+        } else {
             require(
-                    paused || master.failover().handover() == Failover.Handover.ASKED,
+                    effects.stream().noneMatch(effect -> effect instanceof Effect.SlaveOf e && e.master() == null),
                     "it bypassed a master that offers FAILOVER");
-            if (paused) {
-                toKeep.put(node(Objects.requireNonNull(master.failover().promoted())), pausedWrites);
-            }
         }
     }
 
     SimNode namedMaster(String group) {
-        return node(master(group).currentAddress());
+        return node(traffic.configuration(group).address());
     }
 
     /** Returns true if the group rightly has no master, for a reason that waiting does not remove. */
     boolean asksForOperator(String group) {
-        String reasons = master(group).failover().blockedReasons();
+        String reasons = traffic.group(group).blockedReasons;
         return reasons != null && reasons.matches(".*(too long|is empty|unrelated).*") && missingMaster(group) == null;
     }
 
     /** Returns why the group should have a master by now, or null if it has one or rightly has none. */
     @Nullable
     String missingMaster(String group) {
-        Master master = master(group);
         SimNode named = namedMaster(group);
         if (named.up && named.master == null) {
             return null;
         }
-        if (master.failover().blockedReasons() == null) {
+        String reasons = traffic.group(group).blockedReasons;
+        if (reasons == null) {
             return sentinel.name() + " has neither a master of " + group + " nor a reason";
         }
-        for (Replica replica : master.replicas()) {
-            SimNode node = node(replica.address());
-            boolean savesData = !node.hasWritesOf(named)
-                    && loggedReasons.getOrDefault(group, "").contains(node.address + " ");
-            if (node.up && redisAccepts(master, node.info()) && !savesData) {
-                return "Redis would promote " + node.name() + ", but " + sentinel.name() + " does not: "
-                        + loggedReasons.get(group);
+        for (Address address : traffic.configuration(group).replicas()) {
+            SimNode node = node(address);
+            boolean savesData = !node.hasWritesOf(named) && reasons.contains(address + " ");
+            if (node.up && redisAccepts(named, node.info()) && !savesData) {
+                return "Redis would promote " + node.name() + ", but " + sentinel.name() + " does not: " + reasons;
             }
         }
         return null;

@@ -97,11 +97,21 @@ final class SimNode {
     private boolean saveFailed;
     private long lastSaveMs;
 
+    /** Whether it has restarted as an empty master, and has not synced with another server since. */
+    boolean lostData;
+
+    /** How long it counts as just started. */
+    long youngMs = DatasetSummary.YOUNG_SECONDS * 1000;
+
     /** The last time at which it had data. */
     long heldDataMs = -1;
 
     private boolean loadedNothing;
     private boolean startedEmpty;
+    /** The replication ID of the emptied master that it refuses until a sentinel decides, or 0. */
+    private long refusedReplid;
+
+    private long failedMs = Long.MIN_VALUE;
     private long emptySinceMs;
     private long youngUntilMs;
     private int linkLife;
@@ -145,6 +155,9 @@ final class SimNode {
 
     /** Called every 100 ms. */
     void replicate() {
+        if (isFailing()) {
+            failedMs = world.now();
+        }
         if (!up || paused) {
             return;
         }
@@ -194,6 +207,25 @@ final class SimNode {
         }
     }
 
+    private boolean isFailing() {
+        long cutOff = world.sentinels.stream()
+                .filter(sentinel -> !world.reachBothWays(host, sentinel.host) || !sentinel.isConnectedTo(this))
+                .count();
+        return !up || paused || pong() != Event.Pong.PONG || world.loss > 0 || 2 * cutOff > world.sentinels.size();
+    }
+
+    /** Returns true if most sentinels could not get a PONG from it at some point of this time, or lost packets delayed them. */
+    boolean failedWithin(long ms) {
+        return isFailing() || failedMs >= world.now() - ms;
+    }
+
+    /** Tells the sentinels that it has left the Hazelcast cluster. */
+    void leaveBus() {
+        world.say("bus", "loses " + name());
+        failedMs = world.now();
+        world.sentinels.forEach(sentinel -> sentinel.feed(m -> new Event.MemberLeft(m, address)));
+    }
+
     boolean acceptsWrites() {
         return !handover.writesPaused && !saveFailed && world.now() >= pausedUntilMs;
     }
@@ -205,12 +237,32 @@ final class SimNode {
     }
 
     private boolean refuses(SimNode other) {
-        return wrongPassword
-                || handover.isRunning()
+        if (wrongPassword || handover.isRunning()) {
+            return true;
+        }
+        boolean lacksWrites = other.replid != replid && (other.replid2 != replid || other.sharedOffset < offset);
+        if (refusesEmptyMaster && vedette && data != 0 && other.startedEmpty && other.isYoung() && lacksWrites) {
+            refusedReplid = other.replid;
+        }
+        return refusedReplid == other.replid
                 || (refusesEmptyMaster && data != 0 && other.data == 0 && other.replid != replid);
     }
 
+    private boolean isYoung() {
+        return world.now() < youngUntilMs;
+    }
+
+    /** Handles SLAVEOF replid ACCEPT. */
+    void accept(String masterReplid) {
+        if (masterReplid.equals(Long.toHexString(refusedReplid))) {
+            world.say(name(), "accepts its emptied master");
+            refusedReplid = 0;
+        }
+    }
+
     private void copy(SimNode other) {
+        refusedReplid = 0;
+        lostData = false;
         replid = other.replid;
         replid2 = other.replid2;
         sharedOffset = other.sharedOffset;
@@ -286,8 +338,8 @@ final class SimNode {
                 offset,
                 loading ? DatasetSummary.KEYS_UNKNOWN : data == 0 ? 0 : KEYS,
                 loadedNothing,
-                refusedReplid(),
-                world.now() < youngUntilMs);
+                refusedReplid == 0 ? "" : Long.toHexString(refusedReplid),
+                isYoung());
         return new Info(
                 runId,
                 role(),
@@ -302,13 +354,6 @@ final class SimNode {
                 new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000, loadingIndexes, diskless),
                 handover.isRunning(),
                 vedette);
-    }
-
-    /** A Vedette replica reports its refusal of a master that has restarted empty. */
-    private String refusedReplid() {
-        SimNode other = master == null ? null : world.nodeAt(master);
-        boolean reports = vedette && !linkUp && !wrongPassword && other != null && other.up && other.startedEmpty;
-        return reports && other != null && refuses(other) ? Long.toHexString(other.replid) : "";
     }
 
     void flushAll() {
@@ -343,6 +388,7 @@ final class SimNode {
         }
         master = newMaster;
         startedEmpty = false;
+        refusedReplid = 0;
         down();
     }
 
@@ -413,6 +459,7 @@ final class SimNode {
         }
         world.say(name(), "crashes");
         up = false;
+        failedMs = world.now();
         handover.machine.end();
         paused = false;
         backlog.clear();
@@ -445,7 +492,9 @@ final class SimNode {
         }
         loadedNothing = data == 0;
         startedEmpty = loadedNothing && master == null;
-        youngUntilMs = world.now() + DatasetSummary.YOUNG_SECONDS * 1000;
+        lostData |= startedEmpty;
+        refusedReplid = 0;
+        youngUntilMs = world.now() + youngMs;
         saveFailed = false;
         lastSaveMs = world.now();
         emptySinceMs = world.now();

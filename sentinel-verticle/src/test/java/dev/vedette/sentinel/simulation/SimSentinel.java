@@ -327,6 +327,7 @@ final class SimSentinel {
                         m -> new Event.SwitchAnnounced(m, e.master(), e.epoch(), e.sentinel(), e.address()));
             case Effect.SlaveOf e -> slaveOf(e);
             case Effect.DisconnectClients e -> atNode(e.link(), node -> node.disconnectClients(this));
+            case Effect.AcceptMaster e -> atNode(e.link(), node -> node.accept(e.replid()));
             case Effect.RewriteConfig e -> atNode(e.link(), SimNode::rewriteConfig);
             case Effect.CatchUp e -> {} // the simulated nodes reject it, as Redis does
             case Effect.PauseWrites e ->
@@ -433,6 +434,10 @@ final class SimSentinel {
                 feed(m -> new Event.LinkDown(m, key.link(), key.channel(), "Connection reset by peer", false));
             }
         });
+    }
+
+    boolean isConnectedTo(SimNode node) {
+        return open(new LinkId.ToNode(node.group, node.address), Channel.COMMAND) != null;
     }
 
     private @Nullable Connection open(LinkId link, Channel channel) {

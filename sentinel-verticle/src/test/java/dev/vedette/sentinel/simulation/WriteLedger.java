@@ -6,8 +6,17 @@ import java.util.Map;
 
 /**
  * Follows each write of a group's only master, or of the master that all sentinels name. It may be lost only where Redis would lose it: if
- * the master restarts without it, or if a promotion happens and the replica that Redis would select lacks it. A handover, its abort, a
- * reconfiguration and the restart of a deposed master excuse no loss.
+ * the master restarts without it, or if a promotion happens and the replica that Redis would select lacks it.
+ *
+ * <p>Five of those cases are easy to overlook. {@code ExcusedLossesTest} scripts each, and {@code SentinelLossesLive} shows the same loss on Redis:
+ *
+ * <ul>
+ *   <li>The successor of a handover restarts empty before the sentinels have adopted it.
+ *   <li>A server takes the write beside a stuck handover, which is then aborted.
+ *   <li>The selected replica is stuck in a handover of its own, and becomes a master by its abort.
+ *   <li>A failed master takes the write before the sentinels promote a server that is a master already.
+ *   <li>A forced failover without a handover selects a server that is a master already.
+ * </ul>
  */
 final class WriteLedger {
     private final Map<String, BitSet> owed = new HashMap<>();

@@ -12,6 +12,7 @@ import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -179,25 +181,32 @@ class SentinelJudgementIT {
         assertEquals("2", after.get("num-other-sentinels"));
     }
 
-    @Test
-    void aRestartedMasterDoesNotEmptyItsRedisReplicasWhileTheSentinelsArePaused() throws Exception {
+    /** The new sentinel process has never seen the master with its data. */
+    @ParameterizedTest
+    @CsvSource({"REDIS, +@all", "REDIS, +psync +replconf +ping"})
+    void aRestartedSentinelReplacesAnEmptiedMasterWhateverMasteruserMayRun(Maker replicaMaker, String permissions)
+            throws Exception {
+        String[] login = {"user copier on >secret " + permissions, "masteruser copier", "masterauth secret"};
         group = new Deployment(directory);
-        Node master = group.withMaker(Maker.VEDETTE).startServer("repl-diskless-sync-delay 0");
-        Node replica = group.withMaker(Maker.REDIS).startServer("replicaof 127.0.0.1 " + master.port());
+        Node master = group.withMaker(Maker.VEDETTE).startServer(login);
+        Node replica = group.withMaker(replicaMaker).startServer(login);
+        replica.follow(master);
         replica.awaitUp();
         assertEquals("OK", TestClient.text(master.port(), "SET", "k", "v"));
         replica.awaitSynced(master);
         Node sentinel = group.withMaker(Maker.VEDETTE).startSentinels(1, 1).getFirst();
-        Eventually.holds(
-                "the sentinel has subscribed",
-                () -> assertTrue(
-                        TestClient.text(replica.port(), "CLIENT", "LIST").contains(" sub=1 ")));
+        Eventually.holds("the sentinel has greeted the replica, and saved its address", () -> {
+            assertTrue(TestClient.text(replica.port(), "CLIENT", "LIST").contains(" sub=1 "));
+            assertTrue(TestClient.text(replica.port(), "INFO", "commandstats").contains("cmdstat_publish:"));
+            assertTrue(Files.readString(sentinel.file("node.conf")).contains("known-replica"));
+        });
 
         sentinel.signal("STOP");
         killAndStartEmpty();
-        master.awaitLog("Full resync refused to replica");
-        sentinel.signal("CONT");
-
+        (replicaMaker == Maker.REDIS ? master : replica).awaitLog("Full resync refused");
+        sentinel.signal("KILL");
+        sentinel.start();
+        sentinel.awaitServing();
         assertEquals(replica, awaitNewMaster());
         Eventually.equal("the restored key", "v", () -> TestClient.text(master.port(), "GET", "k"));
     }

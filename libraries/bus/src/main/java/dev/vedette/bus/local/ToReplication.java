@@ -68,6 +68,7 @@ public sealed interface ToReplication {
      * @param profile the replica's version, and the features that it needs for a full sync
      * @param counted REPLCONF QUORUM: the replica gets each {@link RequestConfirmation}. Clients may be waiting for it,
      *     so nothing is delayed to save bandwidth
+     * @param mayHoldLostData true if this master has just started empty, and the replica has another replication history
      */
     record ReplicaLink(
             long clientId,
@@ -83,7 +84,8 @@ public sealed interface ToReplication {
             boolean rdbOnly,
             SnapshotContents contents,
             ReplicaProfile profile,
-            boolean counted)
+            boolean counted,
+            boolean mayHoldLostData)
             implements ToReplication {}
 
     /**

@@ -168,6 +168,9 @@ public sealed interface ToStore {
      */
     record MasterLostData(long term, String replid, boolean recent) implements ToStore {}
 
+    /** This master has restarted empty, and a Redis or Valkey replica with this replication ID has data that sentinels can promote. */
+    record LastCopyFound(String replid) implements ToStore {}
+
     /**
      * Request: a full sync is about to replace data that the master may lack. The store replies once it has saved the data or has no need to, and fails
      * the request if the sync must wait.

@@ -11,14 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param assumed repl-assumed-replica-version, which applies if the version cannot be queried either
  * @param features the features of the requested data at the time of PSYNC, each with a description of one key or library
  *     that uses it
- * @param mayHoldLostData true if the master has just started empty, and the replica has another replication history
  */
 @ApiStatus.Internal
 public record ReplicaProfile(
-        @Nullable ServerVersion announced,
-        ServerVersion assumed,
-        Map<DataFeature, String> features,
-        boolean mayHoldLostData) {
+        @Nullable ServerVersion announced, ServerVersion assumed, Map<DataFeature, String> features) {
 
     /** The REPLCONF capa value by which Vedette identifies itself. It takes precedence over REPLCONF version. */
     public static final String CAPABILITY = "vedette";

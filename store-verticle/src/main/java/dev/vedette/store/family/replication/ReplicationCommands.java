@@ -181,6 +181,10 @@ public final class ReplicationCommands {
             catchUp.catchUp(call);
             return;
         }
+        if (call.args().is(2, "accept")) {
+            acceptMaster(call);
+            return;
+        }
         long port = call.integerArg(2, 0, 65535, "ERR Invalid master port");
         if (call.failed()) {
             return;
@@ -348,6 +352,19 @@ public final class ReplicationCommands {
         return true;
     }
 
+    /** REPLICAOF replid ACCEPT: allows the full sync from a master that has restarted empty. */
+    private void acceptMaster(Call call) {
+        if (!roles.emptyMaster.accept(call.args().text(1))) {
+            call.fail("ERR This server refuses no full sync from a master with that replication ID");
+            return;
+        }
+        log.log(Level.WARNING, "Accepting the emptied master (user request from '" + describe(call.session()) + "')");
+        if (dataset.replication.isReplica()) {
+            outbox.tell(new ToReplication.AskMasterNow(dataset.replication.term()));
+        }
+        call.out().ok();
+    }
+
     private void sync(Call call, boolean bare, String replid, long offset) {
         Session session = call.session();
         if (session.kind() == Session.Kind.REPLICA) {
@@ -355,6 +372,11 @@ public final class ReplicationCommands {
         }
         if (failover.isInProgress()) {
             call.fail("NOMASTERLINK Can't SYNC while failing over");
+            return;
+        }
+        if (roles.emptyMaster.withholdsSync(replid)) {
+            call.fail(
+                    "NOMASTERLINK Can't SYNC: this master has restarted empty, and the sentinels can promote the replica");
             return;
         }
         String fenced = control.links().refusal(session.replica.identity());
@@ -403,10 +425,7 @@ public final class ReplicationCommands {
                         dataset.keyspace,
                         dataset.persistence.functionLibraries,
                         dataset.persistence.definitions.current(),
-                        call.nowMillis()),
-                !bareSync
-                        && !dataset.control.isManaged()
-                        && roles.emptyMaster.mayHoldLostData(session.userName(), replid));
+                        call.nowMillis()));
         outbox.tell(new ToReplication.ReplicaLink(
                 session.id(),
                 handed.socket(),
@@ -421,7 +440,10 @@ public final class ReplicationCommands {
                 details.rdbOnly(),
                 contents,
                 profile,
-                details.identity() != null));
+                details.identity() != null,
+                !bareSync
+                        && !dataset.control.isManaged()
+                        && roles.emptyMaster.mayHoldLostData(session.userName(), replid)));
     }
 
     /** Returns the replica's announced IP address, or its remote address if it announced none. */

@@ -598,6 +598,9 @@ public final class InfoReport {
 
     private void replicas(ReplicationState state) {
         long now = instance.clock.nowMillis();
+        if (state.startedEmpty() && !state.refusedReplid().isEmpty()) {
+            field("replica_refused_replid", state.refusedReplid());
+        }
         field("connected_slaves", state.replicas().size());
         if (instance.settings().minReplicasToWrite > 0 && instance.settings().minReplicasMaxLagMillis > 0) {
             field("min_slaves_good_slaves", state.goodReplicas(now, instance.settings().minReplicasMaxLagMillis));

@@ -11,14 +11,15 @@ import java.util.function.LongConsumer;
  * Applies replica-refuse-empty-master to a master that has restarted without its data. With {@code auto}, the replica keeps its data
  * while sentinels monitor it, so that they can promote it. It does not if a client has just chosen that master with REPLICAOF.
  *
- * <p>Some sentinels, such as Redis's, never replace that master. The refusal therefore ends once a majority has had a minute to act.
+ * <p>A refusal can begin only in the master's first minute, because its own writes then count. Under sentinels it has no time limit: it
+ * ends with a change of role, or when a sentinel or an operator accepts the master.
  */
 public final class EmptyMasterPolicy {
 
     /** The time for the sentinels to reconnect to a server that has started. They try once per second. */
     static final long RECONNECT_MILLIS = 2000;
 
-    /** The time for the sentinels to replace the master, after its start or the return of a majority. */
+    /** The time after its start in which a master checks its replicas. */
     static final long FAILOVER_MILLIS = 60_000;
 
     private final Instance instance;
@@ -26,7 +27,6 @@ public final class EmptyMasterPolicy {
     private final FormerMaster formerMaster;
     private final Runnable notifySentinels;
     private long startedMillis;
-    private long extendedUntilMillis;
     private long chosenTerm = -1;
 
     EmptyMasterPolicy(Instance instance, Dataset dataset, FormerMaster formerMaster, Runnable notifySentinels) {
@@ -72,17 +72,38 @@ public final class EmptyMasterPolicy {
                 && user.equals(Objects.requireNonNullElse(instance.config.getStringOrNull("masteruser"), "default"));
     }
 
+    /** On a master, records that a Redis or Valkey replica with this replication ID has data for the sentinels to promote. */
+    void lastCopyFound(String replid) {
+        if (dataset.replication.startedEmpty()) {
+            dataset.replication.refuse(replid);
+            notifySentinels.run();
+        }
+    }
+
+    /** On a master, returns true if a replica with this replication ID gets no sync. */
+    public boolean withholdsSync(String replid) {
+        ReplicationState state = dataset.replication;
+        return state.startedEmpty() && !replid.isEmpty() && replid.equals(state.refusedReplid()) && !hasMode("no");
+    }
+
+    /** Ends the refusal of a full sync from the master with this replication ID, which may be this server. Returns false if there is none. */
+    public boolean accept(String masterReplid) {
+        ReplicationState state = dataset.replication;
+        if (state.refusedReplid().isEmpty()
+                || !masterReplid.equals(state.isReplica() ? state.refusedReplid() : state.replid())) {
+            return false;
+        }
+        state.refuse("");
+        return true;
+    }
+
     private long protectedKeys(ToStore.MasterLostData loss) {
         ReplicationState state = dataset.replication;
         boolean chosen = chosenTerm == loss.term();
-        long nowMillis = instance.clock.nowMillis();
-        boolean monitored = formerMaster.isMonitoredNow();
-        if (monitored && formerMaster.areMostSentinelsUnresponsive()) {
-            extendedUntilMillis = nowMillis + FAILOVER_MILLIS;
-        }
-        boolean pending =
-                loss.recent() || (loss.replid().equals(state.refusedReplid()) && nowMillis < extendedUntilMillis);
-        boolean protects = pending && (hasMode("yes") || (hasMode("auto") && !chosen && monitored));
+        boolean begins = loss.recent() && (hasMode("yes") || (!chosen && formerMaster.isMonitoredNow()));
+        boolean continues =
+                !loss.replid().isEmpty() && loss.replid().equals(state.refusedReplid()) && formerMaster.isMonitored();
+        boolean protects = (begins || continues) && !hasMode("no");
         long keys = protects ? dataset.keyspace.size() : 0;
         // The sentinels promote a replica that reports this, so data that a client brought along must not count.
         String refused = keys > 0 && !chosen ? loss.replid() : "";

@@ -65,10 +65,6 @@ final class FormerMaster implements ClientWatch {
                 || applications.registry().all().stream().anyMatch(Session::isSentinel);
     }
 
-    boolean areMostSentinelsUnresponsive() {
-        return sentinels.isMajorityUnresponsive(instance.clock.nowMillis());
-    }
-
     void hello(byte[] message) {
         if (dataset.keyspace.isBySlot() || message.length > HELLO_BYTES_MAX) {
             return;
@@ -157,8 +153,9 @@ final class FormerMaster implements ClientWatch {
 
     /** A master in a network partition cannot learn that it has been replaced. Its clients may reach the new one. */
     private void checkIsolation() {
-        isolated =
-                !dataset.replication.isReplica() && dataset.control.refusal() != null && areMostSentinelsUnresponsive();
+        isolated = !dataset.replication.isReplica()
+                && dataset.control.refusal() != null
+                && sentinels.isMajorityUnresponsive(instance.clock.nowMillis());
         updateWatch();
         if (isolated) {
             applications.disconnect(FormerMaster::usesData);

@@ -87,33 +87,48 @@ class EmptyMasterPolicyTest {
         assertEquals(1, keys.get());
     }
 
-    @Test
-    void theProtectionOutlastsARestartOfTheSentinelsButNotTheirRemoval() {
-        client("SET k v", AS_SENTINEL, FOLLOW, "PUBLISH __sentinel__:hello 10.0.0.9,1,id,0,m,10.0.0.1,6379,0")
-                .close();
-        server.advance(FormerMaster.ABSENCE_MILLIS);
-        assertEquals(1, judge().get());
-        server.advance(1);
-        assertEquals(0, judge().get());
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void aRefusalBeginsDuringARestartOfTheSentinelsButNotAfterTheirRemoval(long lateMillis, long keys) {
+        client("SET k v", AS_SENTINEL, FOLLOW).close();
+        hello(1);
+        server.advance(FormerMaster.ABSENCE_MILLIS + lateMillis);
+        assertEquals(keys, judge().get());
     }
 
-    @Test
-    void theRefusalEndsOnlyAfterAMajorityOfSentinelsHasHadTimeToAct() {
-        client("SET k v", AS_SENTINEL, FOLLOW);
-        IntStream.rangeClosed(1, 3).forEach(this::hello);
+    @ParameterizedTest
+    @CsvSource({"auto, true", "auto, false", "yes, true"})
+    void aRefusalLastsUntilTheMasterIsAccepted(String mode, boolean sentinelsStay) {
+        client("CONFIG SET replica-refuse-empty-master " + mode, "SET k v", AS_SENTINEL, FOLLOW)
+                .close();
+        hello(1);
         server.advance(EmptyMasterPolicy.RECONNECT_MILLIS);
         assertEquals(1, judge().get());
 
         server.advance(10 * EmptyMasterPolicy.FAILOVER_MILLIS);
-        hello(1);
-        assertEquals(1, judge(false).get());
-
-        server.advance(EmptyMasterPolicy.FAILOVER_MILLIS - 1);
-        IntStream.rangeClosed(1, 2).forEach(this::hello);
+        if (sentinelsStay) {
+            IntStream.rangeClosed(1, 3).forEach(this::hello);
+        }
+        client(FOLLOW, "REPLICAOF " + "f".repeat(40) + " ACCEPT");
         assertEquals(1, judge(false).get());
         assertEquals(REPLID, state.refusedReplid());
-        server.advance(1);
+
+        client("REPLICAOF " + REPLID + " ACCEPT");
         assertEquals(0, judge(false).get());
+    }
+
+    @Test
+    void aMasterWithholdsTheSyncOfTheLastCopyUntilItIsAccepted() {
+        EmptyMasterPolicy policy = server.store.roles.emptyMaster;
+        state.setStartedEmpty(true);
+        server.store.reports.take(new ToStore.LastCopyFound(REPLID));
+        server.advance(10 * EmptyMasterPolicy.FAILOVER_MILLIS);
+        client("REPLICAOF " + REPLID + " ACCEPT");
+        assertTrue(policy.withholdsSync(REPLID));
+        assertFalse(policy.withholdsSync("f".repeat(40)));
+
+        client("REPLICAOF " + state.replid() + " ACCEPT");
+        assertFalse(policy.withholdsSync(REPLID));
     }
 
     @Test
