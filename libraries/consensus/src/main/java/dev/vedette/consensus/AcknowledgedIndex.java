@@ -1,9 +1,12 @@
 package dev.vedette.consensus;
 
+import java.nio.channels.ClosedChannelException;
+import dev.vedette.file.Fsync;
+import java.nio.file.StandardOpenOption;
+import java.io.OutputStream;
 import dev.vedette.file.AtomicFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +22,13 @@ final class AcknowledgedIndex implements Closeable {
 
     private static final int LENGTH = 2 * Long.BYTES;
 
-    // Not a FileChannel, which would be closed when Ratis interrupts a thread.
-    private final RandomAccessFile file;
+    private final Path path;
     private long index;
+    private boolean closed;
 
     AcknowledgedIndex(Path path) throws IOException {
+        this.path = path;
         index = read(path);
-        file = new RandomAccessFile(path.toFile(), "rw");
     }
 
     /** Creates the file for an empty log. The caller fsyncs the directory. */
@@ -60,18 +63,23 @@ final class AcknowledgedIndex implements Closeable {
     synchronized void lower(long kept) throws IOException {
         if (kept < index) {
             write(kept);
-            file.getFD().sync();
+            Fsync.path(path);
             index = kept;
         }
     }
 
     private void write(long value) throws IOException {
-        file.seek(0);
-        file.write(encode(value));
+        if (closed) {
+            throw new ClosedChannelException();
+        }
+        // Unlike a FileChannel, this stream still writes when Ratis interrupts the thread.
+        try (OutputStream file = Files.newOutputStream(path, StandardOpenOption.WRITE)) {
+            file.write(encode(value));
+        }
     }
 
     @Override
-    public synchronized void close() throws IOException {
-        file.close();
+    public synchronized void close() {
+        closed = true;
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import java.util.stream.IntStream;
 import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
 import java.io.IOException;
@@ -80,11 +81,8 @@ final class LogFiles {
                 throw new DamagedFileException(
                         newest, "the snapshot or segment with entry " + (segment.start() - 1) + " is missing");
             }
-            // After a failed truncation, Ratis starts an empty segment among those that it could not delete.
-            boolean unfinished = segment.isOpen()
-                    && (segment.entries().isEmpty()
-                            || newest.equals(segments.getLast().file()));
-            if (segment.torn() && (segment.end() < acknowledged || !unfinished)) {
+            boolean isLast = newest.equals(segments.getLast().file());
+            if (segment.torn() && (segment.end() < acknowledged || !segment.isOpen() || !(isLast || isBlank(newest)))) {
                 throw new DamagedFileException(newest, "an entry is corrupt");
             }
             boolean useless = segment.entries().isEmpty() || segment.end() < snapshotIndex;
@@ -95,6 +93,15 @@ final class LogFiles {
             throw new DamagedFileException(
                     newest, "the log ends at entry " + lastIndex + ", but entry " + acknowledged + " was acknowledged");
         }
+    }
+
+    /**
+     * Returns whether the file has only zeros after its header. After a failed truncation, Ratis starts such a segment among those
+     * that it could not delete, and stops before it writes an entry. Entries that were wiped instead leave a gap before the next segment.
+     */
+    private static boolean isBlank(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        return IntStream.range(HEADER_BYTES, bytes.length).allMatch(i -> bytes[i] == 0);
     }
 
     private static Segment read(Path file, long start) throws IOException {

@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -32,7 +33,19 @@ class AcknowledgedIndexTest {
         return Files.exists(file) ? Long.toString(AcknowledgedIndex.read(file)) : "(no file)";
     }
 
-    /** An update bypasses the faulty file system, so this test tears it by hand. */
+    @Test
+    void anInterruptedThreadStillRaisesTheIndex() throws IOException {
+        Path file = home.resolve("index");
+        AcknowledgedIndex.create(file);
+        try (AcknowledgedIndex acknowledged = new AcknowledgedIndex(file)) {
+            Thread.currentThread().interrupt();
+            acknowledged.raise(7);
+        } finally {
+            assertTrue(Thread.interrupted());
+        }
+        assertEquals(7, AcknowledgedIndex.read(file));
+    }
+
     @Test
     void aTornUpdateNeverGivesAThirdValue() throws IOException {
         Path file = home.resolve("index");

@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,16 +25,17 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A voter keeps its files and its promises whichever write, rename or fsync fails, and works again once the disk does. */
 class DiskFaultsIT {
 
     @ParameterizedTest
-    @EnumSource
-    void aVoterSurvivesAFaultAtEveryOperation(Fault first, @TempDir Path home) throws IOException {
+    @CsvSource({"follower, ENOSPC", "follower, EIO", "follower, LASTING_EIO", "leader, ENOSPC", "leader, EIO", "leader, LASTING_EIO"})
+    void aVoterSurvivesAFaultAtEveryOperation(String role, Fault first, @TempDir Path home) throws IOException {
         Program.Result result = Program.java(Sweep.class, FaultyFileSystem.JVM_OPTION, "-XX:TieredStopAtLevel=1")
                 .env("FIRST_FAULT", first.name())
+                .env("ROLE", role)
                 .in(home)
                 .run();
         assertEquals(0, result.status(), result.output());
@@ -111,7 +113,8 @@ class DiskFaultsIT {
         /** Returns the number of the script's operations. */
         private static int round(Path directory, int operation, Fault fault) throws IOException {
             FaultyDisk disk = FaultyFileSystem.mount(directory);
-            try (ScriptedFollower voter = new ScriptedFollower(disk.root())) {
+            disk.neverTear("acknowledged");
+            try (ScriptedVoter voter = System.getenv("ROLE").equals("leader") ? new ScriptedLeader(disk.root()) : new ScriptedFollower(disk.root())) {
                 int start = disk.operations();
                 disk.fail(operation, fault, operation);
                 for (Disk.Task step : voter.script()) {
@@ -132,7 +135,7 @@ class DiskFaultsIT {
             }
         }
 
-        private static void recover(ScriptedFollower voter, FaultyDisk disk) throws IOException {
+        private static void recover(ScriptedVoter voter, FaultyDisk disk) throws IOException {
             restart(voter);
             disk.heal();
             // After some errors, Ratis stops itself and holds its directory's lock for a few more seconds.
@@ -141,7 +144,7 @@ class DiskFaultsIT {
         }
 
         /** Returns whether the voter runs. */
-        private static boolean restart(ScriptedFollower voter) {
+        private static boolean restart(ScriptedVoter voter) {
             try {
                 voter.restart();
                 return true;

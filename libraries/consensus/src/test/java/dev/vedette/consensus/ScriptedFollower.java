@@ -3,23 +3,19 @@ package dev.vedette.consensus;
 import static dev.vedette.consensus.TestGroup.addSlot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.file.Disk;
-import dev.vedette.file.Fsync;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapRules;
 import io.vertx.core.buffer.Buffer;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -42,30 +38,21 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.MD5FileUtil;
 
 /** A real voter whose peers are a script. The script makes it write each of its files, without a timer or an election. */
-final class ScriptedFollower implements Closeable {
+final class ScriptedFollower extends ScriptedVoter {
 
     private static final long NEVER_MS = 3_600_000;
-    private static final String ID = "self";
 
     private final Path directory;
-    private final Lifecycle lifecycle;
     private final Founding founding = new Founding(Map.of("a", "a", "b", "b", ID, ID), TestGroup.firstMap("cluster"));
     private boolean votedForA;
     private int acknowledgedVoters = 3;
 
     ScriptedFollower(Path directory) throws IOException {
+        super(directory, NEVER_MS);
         this.directory = directory;
-        new VoterDirectory(directory).save(new VoterDirectory.Stored(ID, null));
-        lifecycle = new Lifecycle(
-                directory,
-                NEVER_MS,
-                _ -> (_, _, _, _, _) -> CompletableFuture.failedFuture(new IOException("unreachable")),
-                Fsync::path,
-                () -> {});
-        lifecycle.open();
     }
 
-    /** Returns the steps. One that throws can be repeated after a {@link #restart}. */
+    @Override
     List<Disk.Task> script() {
         return List.of(
                 () -> lifecycle.enter(founding, ID),
@@ -86,21 +73,10 @@ final class ScriptedFollower implements Closeable {
         return directory.resolve(founding.groupId()).resolve(name);
     }
 
-    Lifecycle.State state() {
-        return lifecycle.state();
-    }
-
-    void restart() throws IOException {
-        lifecycle.open();
-        if (state().error() != null) {
-            throw new IOException(state().error());
-        }
-    }
-
-    /** Asserts that the voter runs under its id, and remembers its vote and the memberships that it has acknowledged. */
+    /** Also asserts that the voter remembers its vote and the memberships that it has acknowledged. */
+    @Override
     void assertPromisesKept() throws IOException {
-        assertNull(state().error());
-        assertEquals(ID, state().id());
+        super.assertPromisesKept();
         if (votedForA) {
             assertFalse(grantsVote("b", 1), "a second vote in term 1");
             assertTrue(replica().status().voters().size() >= acknowledgedVoters, "an older membership");
@@ -181,14 +157,6 @@ final class ScriptedFollower implements Closeable {
                 : MapRules.apply(map(lastSlot - 1), addSlot(lastSlot)).map();
     }
 
-    RaftReplica replica() throws IOException {
-        RaftReplica replica = state().replica();
-        if (replica == null) {
-            throw new IOException(state().error());
-        }
-        return replica;
-    }
-
     private byte[] send(Envelope.Kind kind, MessageLite request) throws IOException {
         return replica().handle(kind, Buffer.buffer(request.toByteArray())).getBytes();
     }
@@ -229,10 +197,5 @@ final class ScriptedFollower implements Closeable {
                 .setIndex(index)
                 .setStateMachineLogEntry(change)
                 .build();
-    }
-
-    @Override
-    public void close() throws IOException {
-        lifecycle.close();
     }
 }

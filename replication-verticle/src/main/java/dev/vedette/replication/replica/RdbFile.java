@@ -36,6 +36,7 @@ final class RdbFile {
     private final Runnable onRoom;
     private final Consumer<Throwable> onFailure;
     private final Promise<Void> flushed = Promise.promise();
+    private final Promise<Void> removed = Promise.promise();
     private final ArrivingFile arriving;
     // The writes in progress, oldest first. They may complete in any order.
     private final Deque<Write> writes = new ArrayDeque<>();
@@ -75,13 +76,14 @@ final class RdbFile {
         }
         vertx.fileSystem().open(path, options).onComplete(opened -> {
             if (opened.failed()) {
+                removed.complete();
                 fail(opened.cause());
                 return;
             }
             AsyncFile open = opened.result();
             file = open;
             if (abandoned) {
-                remove(open);
+                removeAfter(open.close());
                 return;
             }
             Buffer early = beforeOpen;
@@ -171,22 +173,22 @@ final class RdbFile {
         }
     }
 
-    /** Aborts the transfer and deletes the file. */
-    void abandon() {
-        if (abandoned) {
-            return;
+    /** Aborts the transfer and deletes the file. The future completes after that attempt. */
+    Future<Void> abandon() {
+        if (!abandoned) {
+            abandoned = true;
+            arriving.fail("transfer aborted");
+            AsyncFile open = file;
+            if (open != null) {
+                removeAfter(open.close());
+            } else if (ended) {
+                removeAfter(flushed.future());
+            }
         }
-        abandoned = true;
-        arriving.fail("transfer aborted");
-        AsyncFile open = file;
-        if (open != null) {
-            remove(open);
-        } else if (ended) {
-            flushed.future().onComplete(closed -> vertx.fileSystem().delete(path));
-        }
+        return removed.future();
     }
 
-    private void remove(AsyncFile open) {
-        open.close().onComplete(closed -> vertx.fileSystem().delete(path));
+    private void removeAfter(Future<Void> closed) {
+        closed.transform(_ -> vertx.fileSystem().delete(path)).onComplete(_ -> removed.tryComplete());
     }
 }

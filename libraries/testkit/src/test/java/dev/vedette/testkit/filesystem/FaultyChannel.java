@@ -27,7 +27,7 @@ final class FaultyChannel extends FileChannel {
         try {
             disk.attempt(Operation.WRITE, path);
         } catch (IOException failure) {
-            delegate.write(bytes.slice(bytes.position(), disk.tornLength(bytes.remaining())), position);
+            delegate.write(bytes.slice(bytes.position(), disk.tornLength(path, bytes.remaining())), position);
             throw failure;
         }
         return delegate.write(bytes, position);

@@ -43,6 +43,8 @@ public final class FaultyDisk {
     private final Path root;
     private final Set<Path> unsyncedContents = new HashSet<>();
     private final Set<Path> unsyncedNames = new HashSet<>();
+    private final Set<Path> undeleted = new HashSet<>();
+    private final Set<String> neverTorn = new HashSet<>();
     private Random random = new Random(0);
     private Fault fault = Fault.EIO;
     private int failingOperation = Integer.MAX_VALUE;
@@ -65,6 +67,11 @@ public final class FaultyDisk {
         random = new Random(seed);
     }
 
+    /** Makes a failed write to a file of this name store nothing. The OS never completes an overwrite within one sector partly. */
+    public synchronized void neverTear(String fileName) {
+        neverTorn.add(fileName);
+    }
+
     public synchronized void heal() {
         failingOperation = Integer.MAX_VALUE;
     }
@@ -81,12 +88,20 @@ public final class FaultyDisk {
         return all.stream().filter(Files::exists).toList();
     }
 
+    /** Returns whether a delete of this file or directory has failed. */
+    synchronized boolean isUndeleted(Path path) {
+        return undeleted.contains(path);
+    }
+
     synchronized void attempt(Operation operation, Path path) throws IOException {
         int number = operations++;
         if (number == failingOperation) {
             injected = fault + " at " + operation + " of " + root.relativize(path);
         }
         if (number == failingOperation || (number > failingOperation && fault.lasting.contains(operation))) {
+            if (operation == Operation.DELETE) {
+                undeleted.add(path);
+            }
             throw new IOException(fault.message);
         }
         switch (operation) {
@@ -107,8 +122,8 @@ public final class FaultyDisk {
         }
     }
 
-    synchronized int tornLength(int length) {
-        return length == 0 || random.nextBoolean() ? 0 : random.nextInt(length);
+    synchronized int tornLength(Path path, int length) {
+        return length == 0 || neverTorn.contains(String.valueOf(path.getFileName())) || random.nextBoolean() ? 0 : random.nextInt(length);
     }
 
     /** Describes the fault that has been injected. */

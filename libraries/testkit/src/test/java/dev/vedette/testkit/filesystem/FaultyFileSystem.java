@@ -1,5 +1,7 @@
 package dev.vedette.testkit.filesystem;
 
+import java.util.concurrent.ExecutorService;
+import java.nio.channels.AsynchronousFileChannel;
 import static dev.vedette.testkit.filesystem.WrappedPath.unwrap;
 
 import dev.vedette.testkit.filesystem.FaultyDisk.Operation;
@@ -63,6 +65,13 @@ public final class FaultyFileSystem extends ForwardingProvider {
         FileChannel channel = delegate.newFileChannel(unwrap(path), options, attributes);
         FaultyDisk disk = diskOf(path);
         return disk == null ? channel : new FaultyChannel(disk, path, channel);
+    }
+
+    @Override
+    public AsynchronousFileChannel newAsynchronousFileChannel(
+            Path path, Set<? extends OpenOption> options, ExecutorService executor, FileAttribute<?>... attributes)
+            throws IOException {
+        return new ExecutorChannel(newFileChannel(path, options, attributes), executor);
     }
 
     @Override

@@ -73,12 +73,21 @@ public final class StoredFileContract {
     }
 
     private static void assertStored(FaultyDisk disk, Object state, Reader reader) throws IOException {
-        List<Path> unsynced = disk.unsynced().stream()
-                .filter(file -> !file.toString().endsWith(".tmp")) // left behind by a failed delete
-                .toList();
-        assertEquals(List.of(), unsynced, "acknowledged without an fsync, after " + disk);
+        List<Path> unsynced = disk.unsynced();
+        assertEquals(
+                List.of(),
+                unsynced.stream().filter(file -> !disk.isUndeleted(file)).toList(),
+                "acknowledged without an fsync, after " + disk);
         assertEquals(List.of(), exposed(disk.root()), "open to every account, after " + disk);
         assertEquals(state, reader.read(disk.root()), disk::toString);
+        if (!unsynced.isEmpty()) {
+            // The writer has tried to delete these files. A power loss may remove them, so the state must not need them.
+            for (Path leftover : unsynced) {
+                assertTrue(Files.isRegularFile(leftover), leftover + " has no fsync, after " + disk);
+                Files.delete(leftover);
+            }
+            assertEquals(state, reader.read(disk.root()), "depends on " + unsynced + ", after " + disk);
+        }
     }
 
     /** Returns the entries below a directory, at any depth, whose permissions let every account read them. */
