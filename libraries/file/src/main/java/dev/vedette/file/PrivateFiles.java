@@ -16,7 +16,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,9 +30,6 @@ public final class PrivateFiles {
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
     private static final boolean UMASK_DECIDES = umaskExcludesOthers();
-
-    /** New entries that could neither be fsynced nor deleted. The next call repeats the fsync. */
-    private static final Set<Path> NOT_DURABLE = ConcurrentHashMap.newKeySet();
 
     private PrivateFiles() {}
 
@@ -57,37 +53,37 @@ public final class PrivateFiles {
 
     /** Durably creates an empty file and its directories, unless the file exists. */
     public static void createFile(Path file) throws IOException {
-        if (!Files.exists(file) || NOT_DURABLE.contains(file)) {
+        if (!Files.exists(file) || mayLackFsync(file)) {
             createDirectories(Fsync.parent(file));
             open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
-            fsyncOrDelete(file);
+            Fsync.parentOf(file);
         }
     }
 
     /** Durably creates a directory and its parents, unless it exists, and returns it. */
     public static Path createDirectories(Path directory) throws IOException {
         Path parent = directory.toAbsolutePath().getParent();
-        if (parent != null && (!Files.isDirectory(directory) || NOT_DURABLE.contains(directory))) {
+        if (parent != null && (!Files.isDirectory(directory) || mayLackFsync(directory))) {
             createDirectories(parent);
             Files.createDirectories(directory, attributes(directory, UMASK_DECIDES ? "rwxrwx---" : "rwx------"));
-            fsyncOrDelete(directory);
+            Fsync.parentOf(directory);
         }
         return directory;
     }
 
-    /** The next call would take an entry that is left behind for a durable one. */
-    private static void fsyncOrDelete(Path created) throws IOException {
-        try {
-            Fsync.parentOf(created);
-            NOT_DURABLE.remove(created);
-        } catch (IOException notDurable) {
-            try {
-                Files.delete(created);
-            } catch (IOException alsoFailed) {
-                NOT_DURABLE.add(created);
-                notDurable.addSuppressed(alsoFailed);
-            }
-            throw notDurable;
+    /**
+     * Returns whether an earlier call may have created this entry, and then failed or crashed before its fsync. Such an entry is
+     * still empty, because callers fill it only after a success.
+     */
+    private static boolean mayLackFsync(Path entry) throws IOException {
+        if (!Stream.of(entry, Fsync.parent(entry)).allMatch(path -> Files.isReadable(path) && Files.isWritable(path))) {
+            return false;
+        }
+        if (!Files.isDirectory(entry, NOFOLLOW_LINKS)) {
+            return Files.isRegularFile(entry, NOFOLLOW_LINKS) && Files.size(entry) == 0;
+        }
+        try (Stream<Path> entries = Files.list(entry)) {
+            return entries.findAny().isEmpty();
         }
     }
 
