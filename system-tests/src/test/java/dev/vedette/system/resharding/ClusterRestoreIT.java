@@ -34,6 +34,7 @@ class ClusterRestoreIT {
 
             Path aof = write("shard.aof", "REDIS0009" + KEY_AND_END + "*3\r\n$6\r\nAPPEND\r\n$1\r\nk\r\n$1\r\nw\r\n");
             write("cluster.json", "{\"format\":1,\"shards\":[{\"file\":\"shard.aof\",\"slots\":\"0-16383\"}]}");
+            cluster.expect(2, "standard output", "backup", node, "-");
             cluster.expect(1, "may list only RDB files", "restore", "--no-backup", node, directory);
             assertEquals("0", cluster.text(node, "DBSIZE"));
 

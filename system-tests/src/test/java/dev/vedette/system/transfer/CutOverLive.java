@@ -29,6 +29,9 @@ class CutOverLive {
     /** Short enough that a source would fail over during the test if its fence looked like a failure. */
     private static final int FAILURE_TIMEOUT_MILLIS = 4000;
 
+    /** The data is on disk in Vedette, so the servers that take it back need persistence too. */
+    private static final String SAVE_POINTS = "save 86400 1";
+
     @TempDir
     Path directory;
 
@@ -106,7 +109,7 @@ class CutOverLive {
 
     /** Starts a master, a replica and a sentinel, and returns the two servers. */
     private static List<Node> sentinelGroup(Deployment group) throws IOException {
-        group.withPeer(Peer.REDIS8).startGroup(1);
+        group.withPeer(Peer.REDIS8).startGroup(1, SAVE_POINTS);
         group.startSentinels(1, 1, "sentinel down-after-milliseconds mymaster " + FAILURE_TIMEOUT_MILLIS);
         group.awaitHealthy();
         return group.servers();
@@ -114,7 +117,7 @@ class CutOverLive {
 
     private static List<Node> valkeyCluster(Deployment servers) throws IOException {
         List<Node> nodes =
-                servers.withPeer(Peer.VALKEY9).startClusterNodes(6, "cluster-node-timeout " + FAILURE_TIMEOUT_MILLIS);
+                servers.withPeer(Peer.VALKEY9).startClusterNodes(6, "cluster-node-timeout " + FAILURE_TIMEOUT_MILLIS, SAVE_POINTS);
         Side.cluster(nodes, 1).awaitServing();
         return nodes;
     }

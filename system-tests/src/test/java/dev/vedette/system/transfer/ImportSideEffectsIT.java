@@ -45,6 +45,57 @@ class ImportSideEffectsIT extends ImportFixture {
     }
 
     @Test
+    void aSourceThatWouldCountTheToolAsAReplicaNeedsAnOption() throws IOException {
+        Node source = sources.startServer();
+        Node target = targets.startServer();
+        send(source, "SET k v;CONFIG SET min-replicas-to-write 1");
+        
+        assertPrinted(runImport(ToolRun.REFUSED, target.address(), "--from", source.address()), "min-replicas-to-write");
+        runImport(0, target.address(), "--from", source.address(), "--count-as-replica");
+
+        assertCopied(source, target);
+    }
+
+    @Test
+    void aVedetteSourceDoesNotCountTheToolAsAReplica() throws IOException {
+        Node source = targets.startServer();
+        Node target = targets.startServer();
+        send(source, "SET k v;CONFIG SET min-replicas-to-write 1");
+
+        runImport(
+                0,
+                ToolRun.IN_SYNC,
+                (_, _) -> {
+                    assertEquals("1", source.info("replication", "connected_slaves"));
+                    assertEquals("0", query(source, "WAIT 1 1"));
+                    assertEquals("NOREPLICAS Not enough good replicas to write.", query(source, "SET k later"));
+                },
+                target.address(),
+                "--from",
+                source.address(),
+                "--follow");
+
+        assertCopied(source, target);
+    }
+
+    @Test
+    void anImportThatWouldDropPersistenceOrUsersIsIncomplete() throws IOException {
+        Node source = sources.startServer("save 86400 1", "user app on >secret ~* +@all", "user known on nopass");
+        Node target = targets.startServer("user known on nopass");
+        send(source, "SET k v");
+        Object[] both = {target.address(), "--from", source.address()};
+
+        ToolRun refused = runImport(ToolRun.REFUSED, both);
+        assertPrinted(refused, "a restart of " + target.address() + " would lose it");
+        assertPrinted(refused, "lacks these of the source: app.");
+        assertEquals("0", query(target, "DBSIZE"));
+        assertPrinted(runImport(0, target.address(), "--from", source.address(), "--allow-incomplete"), "Warning: ACL users");
+
+        send(target, "FLUSHALL;CONFIG SET appendonly yes;ACL SETUSER app");
+        assertPrinted(runImport(0, both), "saved to disk");
+    }
+
+    @Test
     void aFailoverLeavesNoImportModeInTheConfigurationFiles() throws IOException {
         Node source = sources.startServer();
         targets.start(Deployment.Mode.CLASSIC);

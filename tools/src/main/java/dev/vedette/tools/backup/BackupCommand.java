@@ -1,8 +1,6 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.client.Endpoint;
-import dev.vedette.syntax.BytePath;
-import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
@@ -32,7 +30,7 @@ public final class BackupCommand extends Tool {
     @Parameters(
             paramLabel = "FILE",
             description = "The backup file, or an existing directory in which to create vedette-TIME.rdb.")
-    private String name = "";
+    private Path destination = Path.of("");
 
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
@@ -52,11 +50,7 @@ public final class BackupCommand extends Tool {
     @Override
     protected int run(PrintWriter out) throws ToolException {
         connection.validate();
-        if (name.equals("-")) {
-            throw ToolException.usage(
-                    "a backup is verified before it is published, so it cannot go to standard output");
-        }
-        Path destination = BytePath.of(ByteText.encode(name));
+        String name = arguments().matchedPositional(0).originalStringValues().getFirst(); // a path has no final slash
         if (name.endsWith("/") && !Files.isDirectory(destination)) {
             throw ToolException.usage(name + " is not a directory; create it first, or specify a file name");
         }

@@ -197,9 +197,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             if (ErrorKind.of(server.call("REPLCONF", "capa", "eof").text()) == ErrorKind.LOGIN) {
                 throw ToolException.permanent(server.address() + " requires authentication. " + ErrorKind.LOGIN_ADVICE);
             }
-            if (!follow) {
-                server.call("REPLCONF", "rdb-only", "1");
-            }
+            server.call("REPLCONF", follow ? ReplicaProfile.READER_OPTION : "rdb-only", "1");
             server.call("REPLCONF", "capa", ReplicaProfile.CAPABILITY);
             server.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
             Frame reply = psync(server, follow);

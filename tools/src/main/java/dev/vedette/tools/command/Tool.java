@@ -1,5 +1,7 @@
 package dev.vedette.tools.command;
 
+import java.nio.file.Path;
+import java.util.List;
 import dev.vedette.tools.host.ToolProcess;
 import java.io.PrintWriter;
 import java.util.Objects;
@@ -39,11 +41,23 @@ public abstract class Tool implements Callable<Integer> {
     public final Integer call() {
         StatusLine.drawOn(spec().commandLine().getErr());
         try {
+            requireFileNames();
             return run(spec().commandLine().getOut());
         } catch (ToolException failure) {
             return report(failure);
         } catch (OutOfMemoryError full) {
             return report(ToolException.outOfMemory());
+        }
+    }
+
+    /** Other programs take "-" for standard input or output. These commands verify a file before they use or publish it. */
+    private void requireFileNames() throws ToolException {
+        for (CommandLine.Model.PositionalParamSpec parameter : spec().positionalParameters()) {
+            if (List.of(parameter.auxiliaryTypes()).contains(Path.class)
+                    && parameter.originalStringValues().contains("-")) {
+                throw ToolException.usage(parameter.paramLabel()
+                        + " cannot be standard input or standard output; specify a path, or ./- for that name");
+            }
         }
     }
 

@@ -85,6 +85,10 @@ final class Destination {
         return continuity;
     }
 
+    Durability durability() {
+        return durability;
+    }
+
     Completeness completeness() {
         return completeness;
     }

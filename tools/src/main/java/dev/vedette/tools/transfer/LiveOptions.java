@@ -29,6 +29,11 @@ public final class LiveOptions {
     @Option(names = "--allow-unusable", description = "Continue even if Vedette cannot serve all of the source's data.")
     boolean allowsUnusable;
 
+    @Option(
+            names = "--count-as-replica",
+            description = "Continue even if the source counts this tool as a replica for min-replicas-to-write or WAIT.")
+    boolean countsAsReplica;
+
     @Option(names = "--scan", description = "Copy with SCAN and DUMP. Default: only if the source forbids replication")
     boolean scan;
 

@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer;
 
+import dev.vedette.tools.transfer.check.UserCheck;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.disk.Staging;
@@ -109,7 +110,9 @@ final class LiveTransfer implements Transfer {
     private Demands checkSource(Findings findings) throws ToolException {
         SourceSurvey survey = new SourceSurvey(source, copy.shards(), copy.scans(), target, out);
         survey.requireDistinct();
-        copy.check(findings);
+        copy.check(options.countsAsReplica, findings);
+        findings.attempt(() -> new UserCheck(source, copy.shards(), target, findings).run());
+        findings.attempt(() -> destination.durability().checkAgainst(source.nodes(), copy.shards(), findings));
         if (copy.scans()) {
             scanVerification.check(options.follow, options.fences(), findings);
         }

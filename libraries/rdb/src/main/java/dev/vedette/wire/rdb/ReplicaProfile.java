@@ -28,6 +28,9 @@ public record ReplicaProfile(
     /** The REPLCONF capa value for replying to REPLCONF CONFIRM, and not counting it as part of the stream. */
     public static final String CONFIRM_CAPABILITY = "vedette-confirm";
 
+    /** The REPLCONF option, with the value 1, of a client that follows the stream but must not count as a copy of the data. */
+    public static final String READER_OPTION = "vedette-reader";
+
     /** The REPLCONF version that Vedette announces, so that a Valkey master sends its current format. */
     public static final String VALKEY_VERSION = "9.1.0";
 }

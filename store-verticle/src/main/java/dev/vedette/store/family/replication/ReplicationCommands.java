@@ -416,6 +416,9 @@ public final class ReplicationCommands {
         }
         session.becomeReplica();
         ReplicaDetails details = session.replica;
+        if (details.isReader()) {
+            dataset.replication.addReader(session.id());
+        }
         SnapshotContents contents = details.contents();
         ReplicaProfile profile = new ReplicaProfile(
                 details.version(),

@@ -76,7 +76,7 @@ public final class ReplicationReports {
             case ToStore.MasterLink link -> roles.masterLink(link);
             case ToStore.ReplicaProgress progress -> progressed(progress);
             case ToStore.ReplicaGone gone -> {
-                state.replicas().remove(gone.clientId());
+                state.removeReplica(gone.clientId());
                 Session session = registry.get(gone.clientId());
                 if (session != null) {
                     dispatcher.forget(session);

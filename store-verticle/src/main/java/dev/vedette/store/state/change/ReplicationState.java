@@ -1,5 +1,7 @@
 package dev.vedette.store.state.change;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore.BacklogState;
 import dev.vedette.bus.local.ToStore.LinkState;
@@ -56,6 +58,7 @@ public final class ReplicationState {
     private SyncCounts counted = new SyncCounts(0, 0, 0);
     private SyncCounts countedBefore = counted;
     private final Map<Long, ReplicaProgress> replicas = new LinkedHashMap<>();
+    private final Set<Long> readers = new HashSet<>();
 
     // ------------------------------------------------------------------ identity
 
@@ -397,20 +400,23 @@ public final class ReplicationState {
         return replicas;
     }
 
+    /** Keeps a replica that stores no data, such as an import, from counting for WAIT and min-replicas-to-write. */
+    public void addReader(long clientId) {
+        readers.add(clientId);
+    }
+
+    public void removeReplica(long clientId) {
+        replicas.remove(clientId);
+        readers.remove(clientId);
+    }
+
     /**
      * Returns the number of online replicas whose last acknowledgement is within the maximum lag
      * (min-replicas-max-lag). Like Redis, it compares whole seconds, so that a one-second limit works with
      * acknowledgements sent once a second.
      */
     public int goodReplicas(long nowMillis, long lagMillisMax) {
-        int good = 0;
-        for (ReplicaProgress replica : replicas.values()) {
-            if (replica.status() == ReplicaStatus.ONLINE
-                    && nowMillis / 1000 - replica.ackMillis() / 1000 <= lagMillisMax / 1000) {
-                good++;
-            }
-        }
-        return good;
+        return count(replica -> nowMillis / 1000 - replica.ackMillis() / 1000 <= lagMillisMax / 1000);
     }
 
     /** Returns the number of online replicas that have acknowledged the offset. */
@@ -426,7 +432,7 @@ public final class ReplicationState {
     private int count(Predicate<ReplicaProgress> isThere) {
         int reached = 0;
         for (ReplicaProgress replica : replicas.values()) {
-            if (replica.status() == ReplicaStatus.ONLINE && isThere.test(replica)) {
+            if (replica.status() == ReplicaStatus.ONLINE && isThere.test(replica) && !readers.contains(replica.clientId())) {
                 reached++;
             }
         }

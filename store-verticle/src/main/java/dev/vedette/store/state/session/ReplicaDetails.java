@@ -25,6 +25,7 @@ public final class ReplicaDetails {
     private boolean eof;
     private boolean psync2;
     private boolean rdbOnly;
+    private boolean reader;
     private SnapshotContents contents = SnapshotContents.ALL;
     private @Nullable CopyIdentity identity;
 
@@ -66,6 +67,7 @@ public final class ReplicaDetails {
                 valkeyVersion =
                         ServerVersion.valkey(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
             }
+            case ReplicaProfile.READER_OPTION -> reader = value.equals("1");
             case "rdb-only" -> {
                 if (!args.isInteger(i + 1)) {
                     return Errors.NOT_AN_INTEGER;
@@ -118,6 +120,11 @@ public final class ReplicaDetails {
     /** Returns whether the client announced {@link ReplicaProfile#CONFIRM_CAPABILITY}. */
     public boolean confirms() {
         return confirms;
+    }
+
+    /** Returns whether the client sent {@link ReplicaProfile#READER_OPTION}. */
+    public boolean isReader() {
+        return reader;
     }
 
     public int listeningPort() {

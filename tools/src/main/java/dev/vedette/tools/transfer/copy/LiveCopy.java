@@ -108,9 +108,9 @@ public final class LiveCopy implements AutoCloseable {
         return scans;
     }
 
-    public void check(Findings findings) {
+    public void check(boolean mayCountAsReplica, Findings findings) {
         for (MasterWatch.Master master : watch.view().masters()) {
-            new SourceChecks(source.nodes(), master, target, findings).run(scans);
+            new SourceChecks(source.nodes(), master, target, findings).run(scans, mayCountAsReplica);
             if (!MasterWatch.isMaster(master.info())) {
                 checkReplica(master, findings);
             }

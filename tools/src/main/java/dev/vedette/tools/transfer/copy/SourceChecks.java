@@ -1,5 +1,7 @@
 package dev.vedette.tools.transfer.copy;
 
+import dev.vedette.wire.rdb.ReplicaProfile;
+import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
@@ -19,14 +21,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Checks that a master of the source can be copied. Changes nothing. */
 record SourceChecks(ServerConnections nodes, MasterWatch.Master master, TransferTarget target, Findings findings) {
 
-    void run(boolean scans) {
+    /** @param mayCount whether the operator accepts that the master counts the tool as a replica */
+    void run(boolean scans, boolean mayCount) {
         if (!target.takesAllDatabases()) {
             findings.attempt(() -> requireOneDatabase(nodes, master, target.exclusions()));
         }
-        if (!scans) {
-            checkMinReplicas();
-        }
-        findings.attempt(this::checkCommands);
+        findings.attempt(() -> {
+            InfoFields statistics = InfoFields.parse(nodes.text(master.address(), "INFO", "commandstats"));
+            if (!scans && MasterWatch.isMaster(master.info())) {
+                checkGuarantees(statistics, mayCount);
+            }
+            checkCommands(statistics);
+        });
     }
 
     static void requireOneDatabase(ServerConnections nodes, MasterWatch.Master master, Exclusions exclusions)
@@ -57,22 +63,33 @@ record SourceChecks(ServerConnections nodes, MasterWatch.Master master, Transfer
         return found.get();
     }
 
-    private void checkMinReplicas() {
+    /** A master that takes the tool for a replica acknowledges writes that have one copy less than its operator demands. */
+    private void checkGuarantees(InfoFields statistics, boolean mayCount) throws ToolException {
+        List<String> rules = new ArrayList<>();
         if (!master.info().text("min_slaves_good_slaves").isEmpty()) {
-            findings.warning(master.address()
-                    + " counts this tool as a replica for min-replicas-to-write. To keep its guarantee,"
-                    + " raise that setting by one while the copy is in sync.");
+            WriteMinimum minimum = WriteMinimum.of(nodes, master.address());
+            if (minimum == null || !minimum.isFence()) {
+                rules.add(WriteMinimum.REPLICAS);
+            }
+        }
+        if (!statistics.text("cmdstat_wait").isEmpty() && SourceLink.awaitsAllReplicas(master.info())) {
+            rules.add("WAIT");
+        }
+        if (rules.isEmpty()
+                || !nodes.queryIfAllowed(master.address(), "REPLCONF", ReplicaProfile.READER_OPTION, "1").isError()) {
+            return;
+        }
+        String text = master.address() + " counts this tool as a replica for " + String.join(" and ", rules)
+                + ", so its writes can have one copy less during the transfer.";
+        if (mayCount) {
+            findings.warning(text);
+        } else {
+            findings.problem(text + " Copy from a replica or with --scan, or pass --count-as-replica.");
         }
     }
 
-    /** Finds commands that the source has run, and that the copy would weaken or fail on. */
-    private void checkCommands() throws ToolException {
-        InfoFields statistics = InfoFields.parse(nodes.text(master.address(), "INFO", "commandstats"));
-        if (!statistics.text("cmdstat_wait").isEmpty() && SourceLink.awaitsAllReplicas(master.info())) {
-            findings.warning(
-                    "the source's clients use WAIT, which counts this tool as a replica. To keep their guarantee,"
-                            + " they must wait for one more replica during the copy.");
-        }
+    /** Finds commands that the source has run, and that the copy would fail on. */
+    private void checkCommands(InfoFields statistics) throws ToolException {
         List<String> unknown = statistics.sections().values().stream()
                 .flatMap(section -> section.keySet().stream())
                 .map(field -> ByteText.lower(field).replaceAll("^cmdstat_|\\|.*", ""))

@@ -143,6 +143,7 @@ final class SourceLink {
             String id = session.start().replicationId();
             connection.call("REPLCONF", "capa", "eof", "capa", "psync2", "capa", ReplicaProfile.CAPABILITY);
             connection.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
+            connection.call("REPLCONF", ReplicaProfile.READER_OPTION, "1");
             Frame reply = connection.call("PSYNC", id, Long.toString(receivedOffset + 1));
             if (reply.isError()) {
                 throw ServerConnections.refusal(master, "PSYNC", reply.text());

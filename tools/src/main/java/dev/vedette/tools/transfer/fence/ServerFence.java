@@ -1,5 +1,6 @@
 package dev.vedette.tools.transfer.fence;
 
+import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;

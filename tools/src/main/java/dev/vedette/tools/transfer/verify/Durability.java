@@ -93,6 +93,42 @@ public final class Durability {
         }
     }
 
+    /** Checks that data which survives a restart of the source also survives one of the target, which takes its place. */
+    public void checkAgainst(ServerConnections source, List<Member> shards, Findings findings) throws ToolException {
+        for (Member master : target.masters()) {
+            if (isMemoryOnly(master.address()) && anyPersists(source, shards)) {
+                findings.omission("the source keeps its data on disk, but a restart of " + master.address()
+                        + " would lose it; set appendonly or save there.");
+            }
+        }
+    }
+
+    private boolean isMemoryOnly(Endpoint master) throws ToolException {
+        if (persistence(master) != Persistence.NONE) {
+            return false;
+        }
+        for (Endpoint replica : ConnectedReplicas.offsets(nodes.info(master)).keySet()) {
+            if (persistence(replica) != Persistence.NONE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean anyPersists(ServerConnections source, List<Member> shards) throws ToolException {
+        for (Member shard : shards) {
+            boolean persists = switch (persistence(source, shard.address())) {
+                case AOF, SAVE_POINTS -> true;
+                case UNKNOWN -> source.info(shard.address()).number("rdb_saves", 0) > 0;
+                case NONE -> false;
+            };
+            if (persists) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void checkSaves(Endpoint server, boolean required, Findings findings) throws ToolException {
         if (nodes.info(server).text("rdb_last_bgsave_status").equals("err")) {
             findings.problem("the last save of " + server + " failed; fix the cause in its log, and run BGSAVE");
@@ -203,6 +239,10 @@ public final class Durability {
     }
 
     private Persistence persistence(Endpoint server) throws ToolException {
+        return persistence(nodes, server);
+    }
+
+    private static Persistence persistence(ServerConnections nodes, Endpoint server) throws ToolException {
         if (nodes.info(server).number("aof_enabled", 0) == 1) {
             return Persistence.AOF;
         }

@@ -1,4 +1,4 @@
-package dev.vedette.tools.transfer.fence;
+package dev.vedette.tools.transfer.deployment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
