@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class CommandChecks {
 
+    /** The text of {@link #heapRefusal}, after its code. */
+    public static final String HEAP_FULL = "the Java heap is full (jvm_heap_max)";
+
     private final Instance instance;
     private final Dataset dataset;
     private final Tracking tracking;
@@ -164,6 +167,16 @@ public final class CommandChecks {
         if (instance.settings().maxMemoryBytes > 0 && !dataset.persistence.load.isBlocking()) {
             eviction.evictIfNeeded();
         }
+    }
+
+    /**
+     * Returns the error for a command that would overflow the heap, or null. This is the only memory check for the commands of a master
+     * or the AOF, and within a running script or transaction.
+     */
+    public @Nullable String heapRefusal(Session session, long flags) {
+        boolean fromMaster = session.kind() == Session.Kind.MASTER;
+        boolean grows = CommandFlag.DENYOOM.isIn(flags) || (fromMaster && CommandFlag.RUNS_SCRIPTS.isIn(flags));
+        return grows && headroom.isHeapExhausted(fromMaster) ? "OOM " + HEAP_FULL : null;
     }
 
     /** Returns whether memory was exhausted when the current command arrived. */

@@ -118,7 +118,7 @@ public final class CommandRunner {
         return known == 0 ? System.nanoTime() : known;
     }
 
-    /** Runs a queued command for EXEC. Only the ACL check is repeated; EXEC has passed the others. */
+    /** Runs a queued command for EXEC. Only the checks of the ACL and the heap are repeated; EXEC has passed the others. */
     public void executeQueued(Session session, Args args) {
         Command command = commands.resolve(args);
         if (command == null || command.handler() == null) {
@@ -129,10 +129,14 @@ public final class CommandRunner {
         }
         String refusal =
                 session.kind() == Session.Kind.MASTER ? null : accessControl.refusal(session, command, args, true);
+        if (refusal == null) {
+            refusal = checks.heapRefusal(session, command.flagBits());
+        }
         if (refusal != null) {
             recorder.replyError(session, refusal);
             command.stats.rejected();
             errorsCounted++;
+            session.connection().checkReply(args);
             return;
         }
         long before = session.replies().position();

@@ -1,5 +1,6 @@
 package dev.vedette.store.load;
 
+import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.ClockAnnotation;
@@ -139,6 +140,11 @@ final class FileFeed extends CommandFeed {
 
     @Override
     protected void rejected(FailedCommand failure) {
+        if (failure.isHeapFull()) {
+            rejection = "Not enough memory for the data set: " + failure.cause() + " at offset " + position
+                    + " of the append only file " + fileName + ", which is intact. " + HeapLimit.REMEDY;
+            return;
+        }
         rejection =
                 describe(failure) + " Load the AOF with the server that wrote it and run BGREWRITEAOF there, or remove"
                         + " the command from a copy of the file.";

@@ -1,5 +1,7 @@
 package dev.vedette.system.server;
 
+import dev.vedette.testkit.Eventually;
+import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A JVM that pads its objects makes every counted size far too small. The server still refuses writes in time. */
+/** A JVM that pads its objects makes every counted size far too small. The server still stops its growth in time. */
 class UncountedHeapIT {
 
     private static final int BATCH = 500;
@@ -35,13 +37,52 @@ class UncountedHeapIT {
         return client.pipeline(commands).stream().filter(Reply::isError).findFirst();
     }
 
+    private Program server(int port, int heapMegabytes, Object... options) {
+        return Program.bin("vedette-server", "--port", port, "--save", "", "--warm-up", "no", List.of(options))
+                .javaOptions("-Xmx" + heapMegabytes + "m -XX:ObjectAlignmentInBytes=64")
+                .in(directory);
+    }
+
+    /** The master's data is all that one script can write. It fits into the same heap again, but not into a smaller one. */
+    @Test
+    void aScriptAReplicaAndALoadStopWithAnError() throws IOException {
+        int port = Ports.reserve();
+        int small = Ports.reserve();
+        Path replicaDirectory = Files.createDirectory(directory.resolve("replica"));
+        String keys;
+        try (RunningProgram master = server(port, 96, "--appendonly", "yes", "--auto-aof-rewrite-percentage", 0, "--repl-diskless-sync-delay", 0).start();
+                RunningProgram replica = server(small, 64, "--dir", replicaDirectory).start()) {
+            master.awaitPong(port);
+            replica.awaitPong(small);
+            TestClient.text(port, "SET", "first", "1");
+            TestClient.text(small, "REPLICAOF", "127.0.0.1", Integer.toString(port));
+            Eventually.equal("the replica's first key", "1", () -> TestClient.text(small, "GET", "first"));
+
+            String script = "for i = 1, 1e6 do redis.call('TS.ADD', 's' .. i, 1, 1, 'LABELS', 'host', 'h' .. i) end";
+            String error = TestClient.text(port, "EVAL", script, "0");
+            assertTrue(error.startsWith("OOM the Java heap is full"), error);
+            keys = TestClient.text(port, "DBSIZE");
+            assertEquals("OK", TestClient.text(port, "SAVE"));
+
+            replica.awaitOutput("Replication is stopped, because the Java heap is full");
+            assertEquals("1", TestClient.text(small, "GET", "first"));
+            assertEquals("0", TestClient.info(small, "replication").get("slave_priority"));
+        }
+        for (String appendOnly : List.of("yes", "no")) {
+            Program.Result tooSmall = server(port, 64, "--appendonly", appendOnly).run();
+            assertEquals(1, tooSmall.status(), tooSmall.output());
+            assertTrue(tooSmall.output().contains("Not enough memory for the data set: the Java heap is full"), tooSmall.output());
+        }
+        try (RunningProgram restarted = server(port, 96).start()) {
+            restarted.awaitPong(port);
+            assertEquals(keys, TestClient.text(port, "DBSIZE"));
+        }
+    }
+
     @Test
     void refusesWritesAndRecovers() throws IOException {
         int port = Ports.reserve();
-        try (RunningProgram server = Program.bin("vedette-server", "--port", port, "--save", "", "--warm-up", "no")
-                .javaOptions("-Xmx96m -XX:ObjectAlignmentInBytes=64")
-                .in(directory)
-                .start()) {
+        try (RunningProgram server = server(port, 96).start()) {
             server.awaitPong(port);
             try (TestClient client = new TestClient(port)) {
                 String add = "TS.ADD s# 1 1 LABELS host h# pod p#";

@@ -1,5 +1,6 @@
 package dev.vedette.store.command.feed;
 
+import dev.vedette.store.command.CommandChecks;
 import dev.vedette.commands.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -56,8 +57,15 @@ public record FailedCommand(String name, String error, String explanation) {
 
     /** Returns one line for INFO. It omits the arguments, because INFO needs no permission for keys. */
     public String cause() {
+        if (isHeapFull()) {
+            return CommandChecks.HEAP_FULL;
+        }
         String type = changesIndexes(name) ? "a search feature" : "a module type";
         return name + " needs " + (explanation.isEmpty() ? "a command or option" : type) + " that Vedette lacks";
+    }
+
+    public boolean isHeapFull() {
+        return error.strip().endsWith(CommandChecks.HEAP_FULL);
     }
 
     public boolean isUnknown() {
@@ -67,7 +75,7 @@ public record FailedCommand(String name, String error, String explanation) {
     /** Returns true if the command is valid here and failed only because of the data, as with WRONGTYPE. */
     public boolean isUnderstood() {
         // A skipped index definition would give wrong search results, with no other sign.
-        return !changesIndexes(name) && !NOT_UNDERSTOOD.matcher(error).find();
+        return !changesIndexes(name) && !isHeapFull() && !NOT_UNDERSTOOD.matcher(error).find();
     }
 
     /** Returns true for a script. Redis 6 and earlier propagate whole scripts, including those that end in an error. */

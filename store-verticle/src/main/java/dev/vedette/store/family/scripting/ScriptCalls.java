@@ -127,9 +127,14 @@ final class ScriptCalls {
                 return elsewhere;
             }
         }
-        // After its first write, a script must be able to finish, or it would not be atomic.
-        if (fromMaster || run.wrote) {
+        // A master's script could catch the error, and its data would differ unnoticed.
+        if (fromMaster) {
             return null;
+        }
+        // After its first write, only a full heap stops a script, because it is then no longer atomic.
+        String heapFull = dispatcher.checks().heapRefusal(run.caller, command.flagBits());
+        if (heapFull != null || run.wrote) {
+            return heapFull;
         }
         String unwritable = command.has(CommandFlag.WRITE) ? dispatcher.checks().writeRefusal() : null;
         if (unwritable != null) {

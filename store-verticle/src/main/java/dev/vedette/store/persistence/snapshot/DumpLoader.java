@@ -1,5 +1,7 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.store.platform.heap.JavaHeap;
+import dev.vedette.store.platform.heap.HeapLimit;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.keyspace.Keyspace;
@@ -431,6 +433,7 @@ public final class DumpLoader {
         private final boolean checked;
         private final DumpReading reading;
         private final KeyspaceBuilder builder;
+        private final HeapLimit heapLimit = HeapLimit.forLoads(new JavaHeap(), Runtime.getRuntime().maxMemory());
         private final long beganNanos = System.nanoTime();
         private long keysDelayed;
         private long bytesRead;
@@ -518,7 +521,11 @@ public final class DumpLoader {
         }
 
         @Override
-        public void advanced(long bytes) {
+        public void advanced(long bytes) throws FatalDumpException {
+            if (heapLimit.isReached()) {
+                throw new FatalDumpException("Not enough memory for the data set: the Java heap is full after "
+                        + builder.keysLoaded() + " keys. " + HeapLimit.REMEDY);
+            }
             bytesRead = bytes;
             if (published) {
                 state.load.advanced(bytes, builder.usedMemoryBytes(), builder.keysLoaded());

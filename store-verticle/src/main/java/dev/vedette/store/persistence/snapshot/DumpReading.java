@@ -30,7 +30,7 @@ final class DumpReading {
         void end() throws IOException;
 
         /** Reports the number of bytes consumed so far, also inside a large value. */
-        default void advanced(long bytes) {}
+        default void advanced(long bytes) throws IOException {}
 
         /** Frees temporary memory. Called last, whatever the outcome. */
         default void close() {}

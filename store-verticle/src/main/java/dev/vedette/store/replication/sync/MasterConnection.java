@@ -1,5 +1,6 @@
 package dev.vedette.store.replication.sync;
 
+import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.commands.Args;
@@ -157,7 +158,11 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         log("This replica could not apply its master's stream at offset "
                 + dataset.changes.offset()
                 + ". It stops acknowledging and cannot be promoted until a full sync succeeds.");
-        if (isResyncFutile(failure)) {
+        if (failure.isHeapFull()) {
+            // A full sync would drop this copy for one that does not fit either.
+            dataset.replication.stop(failure.cause());
+            log("Replication is stopped, because " + failure.cause() + ". This replica's data is outdated. " + HeapLimit.REMEDY);
+        } else if (isResyncFutile(failure)) {
             resyncs = 0;
             dataset.replication.stop(failure.cause());
             log("Replication is stopped, because Vedette cannot apply " + failure.name()

@@ -1,5 +1,6 @@
 package dev.vedette.store.state.memory;
 
+import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.store.state.instance.ServerClock;
@@ -33,6 +34,8 @@ public final class MemoryHeadroom {
     private final MemoryUse memory;
     private final ServerClock clock;
     private final System.Logger log;
+    private @Nullable HeapLimit clientLimit;
+    private @Nullable HeapLimit loadLimit;
     private long leftBytes = Long.MAX_VALUE;
     private long shortageBytes;
     private int bytesUntilCheck;
@@ -44,6 +47,7 @@ public final class MemoryHeadroom {
         this.memory = memory;
         this.clock = clock;
         this.log = log;
+        watch(new JavaHeap());
     }
 
     /** For tests: overrides the process's memory limits. */
@@ -54,7 +58,23 @@ public final class MemoryHeadroom {
     /** For tests: overrides the limits, and the heap that the counts are compared with. */
     void setBounds(MemoryBounds newBounds, @Nullable JavaHeap heap) {
         memory.setBounds(newBounds, heap);
+        watch(heap);
         measure();
+    }
+
+    private void watch(@Nullable JavaHeap heap) {
+        clientLimit = heap == null ? null : HeapLimit.forClients(heap, memory.bounds.heapBytes());
+        loadLimit = heap == null ? null : HeapLimit.forLoads(heap, memory.bounds.heapBytes());
+    }
+
+    /**
+     * Returns whether live objects fill the heap, so that even a command that {@link #isFull} does not apply to must not run.
+     *
+     * @param fromMaster whether the command comes from a master or the AOF
+     */
+    public boolean isHeapExhausted(boolean fromMaster) {
+        HeapLimit limit = fromMaster ? loadLimit : clientLimit;
+        return limit != null && limit.isReached();
     }
 
     /**

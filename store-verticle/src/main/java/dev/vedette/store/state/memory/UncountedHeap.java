@@ -1,5 +1,6 @@
 package dev.vedette.store.state.memory;
 
+import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.store.state.instance.ServerClock;
@@ -17,12 +18,6 @@ import java.lang.System.Logger.Level;
 final class UncountedHeap {
 
     private static final int FREE_SHARE = 8;
-
-    /** Garbage is collected when less than 1/16 of the heap is free. A large heap needs a smaller share. */
-    private static final int MARGIN_SHARE = 16;
-
-    private static final long LARGE_MARGIN_BYTES = 32L << 20;
-    private static final int LARGE_MARGIN_SHARE = 128;
 
     /** A result that rejects writes expires after this many times the duration of its GC. The factor doubles while no data changes. */
     private static final int REST_FACTOR_MIN = 8;
@@ -68,7 +63,7 @@ final class UncountedHeap {
         long used = heap.usedBytes();
         bytes = Math.clamp(used - expectedBytes, 0, bytes(dataBytes));
         lowestDataBytes = Math.min(lowestDataBytes, dataBytes);
-        long margin = Math.min(max / MARGIN_SHARE, LARGE_MARGIN_BYTES + max / LARGE_MARGIN_SHARE);
+        long margin = HeapLimit.marginBytes(max);
         boolean due = expectedBytes + bytes < liveMax
                 ? max - used < margin && remainsAbove(max - margin - margin / 2)
                 : writing && expectedBytes < liveMax && isStale(changes);

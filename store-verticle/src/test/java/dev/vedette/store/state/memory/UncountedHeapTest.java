@@ -1,5 +1,6 @@
 package dev.vedette.store.state.memory;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -105,6 +106,19 @@ class UncountedHeapTest {
             assertEquals(1, write("a", 1));
         }
         assertTrue(fullCollections > 0 && fullCollections < 10, () -> fullCollections + " full GCs");
+    }
+
+    @Test
+    void aTransactionStopsWritingBeforeTheHeapOverflows() {
+        client.command("MULTI");
+        for (int i = 0; i < 6000; i++) {
+            client.command("SET", "a" + i, "v");
+        }
+        List<Reply> replies = client.command("EXEC").elements();
+
+        assertTrue(heap.usedBytes() < HEAP_BYTES && heap.usedBytes() > HEAP_BYTES * 15 / 16);
+        assertEquals(keys(), replies.stream().filter(OK::equals).count());
+        assertEquals(new Reply.Error("OOM the Java heap is full (jvm_heap_max)"), replies.getLast());
     }
 
     @Test
