@@ -37,9 +37,12 @@ final class Relay {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - acceptedNanos);
     }
 
-    /** Returns whether a waiting client has given up. Its commands must not run, because it may retry them. */
+    /**
+     * Returns whether a waiting client has given up, or has sent so much that its close would not be seen. Its commands must not run,
+     * because it may retry them.
+     */
     boolean isAbandoned() {
-        return client.channel().isInputShutdown();
+        return client.channel().isInputShutdown() || !client.channel().config().isAutoRead();
     }
 
     private void passOnEnd() {

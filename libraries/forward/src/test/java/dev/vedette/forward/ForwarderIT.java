@@ -274,6 +274,18 @@ class ForwarderIT {
     }
 
     @Test
+    void aWaitingClientWhoseCloseWouldNotBeSeenIsClosed() throws Exception {
+        first.info = "role:slave";
+        waitMillis = 10L * TIMEOUT_MILLIS;
+        start(TRANSPORTS.getFirst());
+        Socket bulk = send("TAKE");
+        bulk.getOutputStream().write(new byte[64 << 10]);
+        assertEquals(-1, bulk.getInputStream().read());
+        log.await("or filled the buffer");
+        assertTrue(first.taken.isEmpty());
+    }
+
+    @Test
     void restsWhileItIsSubscribedAndFollowsAnEventAtOnce() throws Exception {
         sentinel.announces = true;
         start("");

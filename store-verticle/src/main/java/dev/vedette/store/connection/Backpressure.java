@@ -93,9 +93,9 @@ final class Backpressure {
 
     /** Stops or resumes reading. Also call it when the client starts to close. */
     void updateReading() {
-        // A blocked client is read so that its FIN is seen, and a closing one so that it can finish sending.
+        // A blocked or paused client is read so that its FIN is seen, and a closing one so that it can finish sending.
         boolean stop = requestBytes > ALWAYS_ALLOWED_BYTES
-                && !client.isWaitingForOthers()
+                && !clients.dispatcher.withdrawsOnClose(client)
                 && !client.isClosing()
                 && requestBytes > requestBytesMax() / (readingStopped ? 2 : 1);
         if (stop != readingStopped) {

@@ -158,8 +158,8 @@ final class ClientInput {
         clients.stats.add(Counter.NET_INPUT_BYTES, length);
         client.traffic.received(length);
         clients.stats.increment(Counter.TOTAL_READS_PROCESSED);
-        // Backpressure bounds the backlog, except that of a blocked client.
-        long countedBytes = pendingBytes() - (client.isWaitingForOthers() ? 0 : backlogBytes());
+        // Backpressure bounds the backlog, except that of a blocked or paused client.
+        long countedBytes = pendingBytes() - (backlog == null || clients.dispatcher.withdrawsOnClose(client) ? 0 : backlogBytes());
         if (countedBytes + length > clients.instance.settings().queryBufferLimitBytes) {
             clients.stats.increment(Counter.INPUT_LIMIT_DISCONNECTIONS);
             clients.log(

@@ -116,6 +116,20 @@ class EndOfInputTest {
         assertEquals(":0", query("EXISTS k"));
     }
 
+    /** The end of the input arrives only after all bytes before it, so they must be read or refused. */
+    @Test
+    void aPausedClientIsReadUntilItsLimit() {
+        admin.send("CONFIG SET client-query-buffer-limit 1mb", "CLIENT PAUSE 100000 WRITE");
+        for (int i = 0; i < 100 && client.channel.isOpen(); i++) {
+            assertTrue(client.channel.config().isAutoRead());
+            client.send("APPEND n " + "x".repeat(30_000));
+            server.runTasks();
+        }
+        assertFalse(client.channel.isOpen());
+        query("CLIENT UNPAUSE");
+        assertEquals(":0", query("EXISTS n"));
+    }
+
     @Test
     void aPausedTransactionIsDropped() {
         client.send("MULTI", "INCR n");
