@@ -197,11 +197,15 @@ final class MapStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
-        Verdict verdict;
         try {
             commits.committed(entry.getIndex());
+        } catch (IOException unsaved) {
+            var _ = fail(unsaved); // An exception would make a concurrent close of Ratis hang.
+        }
+        Verdict verdict;
+        try {
             verdict = apply(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
-        } catch (IOException | RuntimeException cannotApply) {
+        } catch (RuntimeException cannotApply) {
             // Skipping the entry would make this voter's map differ from the others'. Throwing stops Ratis.
             failure = new IOException(
                     "cannot apply Raft log entry " + entry.getIndex() + ": " + cannotApply.getMessage(), cannotApply);

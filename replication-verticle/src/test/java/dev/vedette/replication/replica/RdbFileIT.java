@@ -49,7 +49,7 @@ class RdbFileIT {
 
         /** Handles the file as {@link FullSync} does. */
         private static Path receive(Vertx vertx, Path directory, int version) throws IOException {
-            String name = "temp-" + System.nanoTime() + ".rdb";
+            String name = "temp.rdb";
             Promise<Void> written = Promise.promise();
             Promise<Void> ended = Promise.promise();
             vertx.runOnContext(_ -> {
