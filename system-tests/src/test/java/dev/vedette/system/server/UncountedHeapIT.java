@@ -59,8 +59,10 @@ class UncountedHeapIT {
             Eventually.equal("the replica's first key", "1", () -> TestClient.text(small, "GET", "first"));
 
             String script = "for i = 1, 1e6 do redis.call('TS.ADD', 's' .. i, 1, 1, 'LABELS', 'host', 'h' .. i) end";
-            String error = TestClient.text(port, "EVAL", script, "0");
-            assertTrue(error.startsWith("OOM the Java heap is full"), error);
+            try (TestClient client = new TestClient(port)) {
+                String error = String.valueOf(client.call("EVAL", script, "0").text());
+                assertTrue(error.startsWith("OOM the Java heap is full"), error);
+            }
             keys = TestClient.text(port, "DBSIZE");
             assertEquals("OK", TestClient.text(port, "SAVE"));
 

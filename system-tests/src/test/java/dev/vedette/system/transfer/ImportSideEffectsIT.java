@@ -68,7 +68,8 @@ class ImportSideEffectsIT extends ImportFixture {
                 (_, _) -> {
                     assertEquals("1", source.info("replication", "connected_slaves"));
                     assertEquals("0", query(source, "WAIT 1 1"));
-                    assertEquals("NOREPLICAS Not enough good replicas to write.", query(source, "SET k later"));
+                    assertEquals("0", source.info("replication", "min_slaves_good_slaves"));
+                    assertEquals(0, Side.of(source).write(List.of("SET k later")));
                 },
                 target.address(),
                 "--from",
