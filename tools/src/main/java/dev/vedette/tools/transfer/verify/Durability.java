@@ -108,8 +108,12 @@ public final class Durability {
             return false;
         }
         for (Endpoint replica : ConnectedReplicas.offsets(nodes.info(master)).keySet()) {
-            if (persistence(replica) != Persistence.NONE) {
-                return false;
+            try {
+                if (persistence(replica) != Persistence.NONE) {
+                    return false;
+                }
+            } catch (ToolException unknown) {
+                return false; // check() reports this replica
             }
         }
         return true;
