@@ -1,15 +1,15 @@
 package dev.vedette.consensus;
 
-import java.nio.channels.ClosedChannelException;
-import dev.vedette.file.Fsync;
-import java.nio.file.StandardOpenOption;
-import java.io.OutputStream;
 import dev.vedette.file.AtomicFile;
+import dev.vedette.file.Fsync;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /**
  * A lower bound of the last log index that this voter has fsynced and acknowledged, stored beside the log.

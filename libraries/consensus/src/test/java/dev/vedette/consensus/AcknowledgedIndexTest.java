@@ -1,8 +1,8 @@
 package dev.vedette.consensus;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.file.Fsync;
 import dev.vedette.testkit.filesystem.StoredFileContract;

@@ -64,7 +64,8 @@ final class ScriptedLeader extends ScriptedVoter {
         if (committedVersion > 0) {
             RaftReplica replica = replica();
             assertTrue(replica.status().term() >= leadingTerm, "an older term");
-            Eventually.holds("the changes are kept", () -> assertTrue(replica.map().version() >= committedVersion));
+            Eventually.holds(
+                    "the changes are kept", () -> assertTrue(replica.map().version() >= committedVersion));
         }
     }
 }

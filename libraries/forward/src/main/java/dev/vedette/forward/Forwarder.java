@@ -41,7 +41,8 @@ public final class Forwarder {
 
     private static final long REST_POLL_MILLIS = 5000;
     private static final long REST_CHECK_MILLIS = 2500;
-    private static final String ABANDONED = "no master was available before the client closed its side or filled the buffer";
+    private static final String ABANDONED =
+            "no master was available before the client closed its side or filled the buffer";
     private static final String DENIED =
             "DENIED The master has a loopback address, so only local clients are forwarded";
     private static final String NO_REPLY = "the master has not replied";

@@ -8,11 +8,11 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.filesystem.FaultyFileSystem;
 import dev.vedette.testkit.filesystem.StoredFileContract;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Path;
-import io.vertx.core.Promise;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +57,9 @@ class RdbFileIT {
                 written.future().recover(_ -> file.abandon()).onComplete(ended);
                 send(vertx, file, "version " + version, PIECES, written);
             });
-            ended.future().timeout(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS).await();
+            ended.future()
+                    .timeout(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS)
+                    .await();
             if (written.future().failed()) {
                 throw new IOException(written.future().cause());
             }

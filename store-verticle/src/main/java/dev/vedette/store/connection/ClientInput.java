@@ -159,7 +159,8 @@ final class ClientInput {
         client.traffic.received(length);
         clients.stats.increment(Counter.TOTAL_READS_PROCESSED);
         // Backpressure bounds the backlog, except that of a blocked or paused client.
-        long countedBytes = pendingBytes() - (backlog == null || clients.dispatcher.withdrawsOnClose(client) ? 0 : backlogBytes());
+        long countedBytes =
+                pendingBytes() - (backlog == null || clients.dispatcher.withdrawsOnClose(client) ? 0 : backlogBytes());
         if (countedBytes + length > clients.instance.settings().queryBufferLimitBytes) {
             clients.stats.increment(Counter.INPUT_LIMIT_DISCONNECTIONS);
             clients.log(

@@ -1,11 +1,11 @@
 package dev.vedette.store.load;
 
-import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.ClockAnnotation;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
+import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.store.state.change.ByteQueue;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;

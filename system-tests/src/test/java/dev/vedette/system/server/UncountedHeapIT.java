@@ -1,18 +1,18 @@
 package dev.vedette.system.server;
 
-import dev.vedette.testkit.Eventually;
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +50,18 @@ class UncountedHeapIT {
         int small = Ports.reserve();
         Path replicaDirectory = Files.createDirectory(directory.resolve("replica"));
         String keys;
-        try (RunningProgram master = server(port, 96, "--appendonly", "yes", "--auto-aof-rewrite-percentage", 0, "--repl-diskless-sync-delay", 0).start();
-                RunningProgram replica = server(small, 64, "--dir", replicaDirectory).start()) {
+        try (RunningProgram master = server(
+                                port,
+                                96,
+                                "--appendonly",
+                                "yes",
+                                "--auto-aof-rewrite-percentage",
+                                0,
+                                "--repl-diskless-sync-delay",
+                                0)
+                        .start();
+                RunningProgram replica =
+                        server(small, 64, "--dir", replicaDirectory).start()) {
             master.awaitPong(port);
             replica.awaitPong(small);
             TestClient.text(port, "SET", "first", "1");
@@ -71,9 +81,12 @@ class UncountedHeapIT {
             assertEquals("0", TestClient.info(small, "replication").get("slave_priority"));
         }
         for (String appendOnly : List.of("yes", "no")) {
-            Program.Result tooSmall = server(port, 64, "--appendonly", appendOnly).run();
+            Program.Result tooSmall =
+                    server(port, 64, "--appendonly", appendOnly).run();
             assertEquals(1, tooSmall.status(), tooSmall.output());
-            assertTrue(tooSmall.output().contains("Not enough memory for the data set: the Java heap is full"), tooSmall.output());
+            assertTrue(
+                    tooSmall.output().contains("Not enough memory for the data set: the Java heap is full"),
+                    tooSmall.output());
         }
         try (RunningProgram restarted = server(port, 96).start()) {
             restarted.awaitPong(port);

@@ -116,8 +116,8 @@ class CutOverLive {
     }
 
     private static List<Node> valkeyCluster(Deployment servers) throws IOException {
-        List<Node> nodes =
-                servers.withPeer(Peer.VALKEY9).startClusterNodes(6, "cluster-node-timeout " + FAILURE_TIMEOUT_MILLIS, SAVE_POINTS);
+        List<Node> nodes = servers.withPeer(Peer.VALKEY9)
+                .startClusterNodes(6, "cluster-node-timeout " + FAILURE_TIMEOUT_MILLIS, SAVE_POINTS);
         Side.cluster(nodes, 1).awaitServing();
         return nodes;
     }

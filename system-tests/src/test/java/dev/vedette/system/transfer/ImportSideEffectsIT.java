@@ -49,8 +49,9 @@ class ImportSideEffectsIT extends ImportFixture {
         Node source = sources.startServer();
         Node target = targets.startServer();
         send(source, "SET k v;CONFIG SET min-replicas-to-write 1");
-        
-        assertPrinted(runImport(ToolRun.REFUSED, target.address(), "--from", source.address()), "min-replicas-to-write");
+
+        assertPrinted(
+                runImport(ToolRun.REFUSED, target.address(), "--from", source.address()), "min-replicas-to-write");
         runImport(0, target.address(), "--from", source.address(), "--count-as-replica");
 
         assertCopied(source, target);
@@ -90,7 +91,8 @@ class ImportSideEffectsIT extends ImportFixture {
         assertPrinted(refused, "a restart of " + target.address() + " would lose it");
         assertPrinted(refused, "lacks these of the source: app.");
         assertEquals("0", query(target, "DBSIZE"));
-        assertPrinted(runImport(0, target.address(), "--from", source.address(), "--allow-incomplete"), "Warning: ACL users");
+        assertPrinted(
+                runImport(0, target.address(), "--from", source.address(), "--allow-incomplete"), "Warning: ACL users");
 
         send(target, "FLUSHALL;CONFIG SET appendonly yes;ACL SETUSER app");
         assertPrinted(runImport(0, both), "saved to disk");

@@ -1,9 +1,9 @@
 package dev.vedette.tools.command;
 
-import java.nio.file.Path;
-import java.util.List;
 import dev.vedette.tools.host.ToolProcess;
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;

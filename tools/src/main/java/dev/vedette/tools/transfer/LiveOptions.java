@@ -31,7 +31,8 @@ public final class LiveOptions {
 
     @Option(
             names = "--count-as-replica",
-            description = "Continue even if the source counts this tool as a replica for min-replicas-to-write or WAIT.")
+            description =
+                    "Continue even if the source counts this tool as a replica for min-replicas-to-write or WAIT.")
     boolean countsAsReplica;
 
     @Option(names = "--scan", description = "Copy with SCAN and DUMP. Default: only if the source forbids replication")

@@ -1,12 +1,12 @@
 package dev.vedette.tools.transfer;
 
-import dev.vedette.tools.transfer.check.UserCheck;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Patience;
 import dev.vedette.tools.transfer.check.SourceSurvey;
+import dev.vedette.tools.transfer.check.UserCheck;
 import dev.vedette.tools.transfer.copy.IndexCopy;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Retries;

@@ -44,7 +44,8 @@ final class ExecutorChannel extends AsynchronousFileChannel {
     }
 
     @Override
-    public <A> void write(ByteBuffer bytes, long position, A attachment, CompletionHandler<Integer, ? super A> handler) {
+    public <A> void write(
+            ByteBuffer bytes, long position, A attachment, CompletionHandler<Integer, ? super A> handler) {
         run(() -> delegate.write(bytes, position), attachment, handler);
     }
 
@@ -54,7 +55,8 @@ final class ExecutorChannel extends AsynchronousFileChannel {
     }
 
     @Override
-    public <A> void lock(long position, long size, boolean shared, A attachment, CompletionHandler<FileLock, ? super A> handler) {
+    public <A> void lock(
+            long position, long size, boolean shared, A attachment, CompletionHandler<FileLock, ? super A> handler) {
         run(() -> delegate.lock(position, size, shared), attachment, handler);
     }
 

@@ -123,7 +123,9 @@ public final class FaultyDisk {
     }
 
     synchronized int tornLength(Path path, int length) {
-        return length == 0 || neverTorn.contains(String.valueOf(path.getFileName())) || random.nextBoolean() ? 0 : random.nextInt(length);
+        return length == 0 || neverTorn.contains(String.valueOf(path.getFileName())) || random.nextBoolean()
+                ? 0
+                : random.nextInt(length);
     }
 
     /** Describes the fault that has been injected. */

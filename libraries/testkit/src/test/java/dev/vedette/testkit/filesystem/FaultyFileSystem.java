@@ -1,12 +1,11 @@
 package dev.vedette.testkit.filesystem;
 
-import java.util.concurrent.ExecutorService;
-import java.nio.channels.AsynchronousFileChannel;
 import static dev.vedette.testkit.filesystem.WrappedPath.unwrap;
 
 import dev.vedette.testkit.filesystem.FaultyDisk.Operation;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.CopyOption;
 import java.nio.file.FileSystems;
@@ -19,6 +18,7 @@ import java.nio.file.spi.FileSystemProvider;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** The real file system, in which directories can be {@link FaultyDisk}s. Files opened through {@code java.io} bypass it. */

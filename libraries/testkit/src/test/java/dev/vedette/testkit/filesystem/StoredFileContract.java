@@ -81,7 +81,8 @@ public final class StoredFileContract {
         assertEquals(List.of(), exposed(disk.root()), "open to every account, after " + disk);
         assertEquals(state, reader.read(disk.root()), disk::toString);
         if (!unsynced.isEmpty()) {
-            // The writer has tried to delete these files. A power loss may remove them, so the state must not need them.
+            // The writer has tried to delete these files. A power loss may remove them, so the state must not need
+            // them.
             for (Path leftover : unsynced) {
                 assertTrue(Files.isRegularFile(leftover), leftover + " has no fsync, after " + disk);
                 Files.delete(leftover);

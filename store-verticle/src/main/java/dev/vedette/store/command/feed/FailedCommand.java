@@ -1,7 +1,7 @@
 package dev.vedette.store.command.feed;
 
-import dev.vedette.store.command.CommandChecks;
 import dev.vedette.commands.Args;
+import dev.vedette.store.command.CommandChecks;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
@@ -75,7 +75,9 @@ public record FailedCommand(String name, String error, String explanation) {
     /** Returns true if the command is valid here and failed only because of the data, as with WRONGTYPE. */
     public boolean isUnderstood() {
         // A skipped index definition would give wrong search results, with no other sign.
-        return !changesIndexes(name) && !isHeapFull() && !NOT_UNDERSTOOD.matcher(error).find();
+        return !changesIndexes(name)
+                && !isHeapFull()
+                && !NOT_UNDERSTOOD.matcher(error).find();
     }
 
     /** Returns true for a script. Redis 6 and earlier propagate whole scripts, including those that end in an error. */

@@ -1,12 +1,12 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.platform.heap.JavaHeap;
-import dev.vedette.store.platform.heap.HeapLimit;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.platform.heap.HeapLimit;
+import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.wire.rdb.RdbReader;
@@ -433,7 +433,8 @@ public final class DumpLoader {
         private final boolean checked;
         private final DumpReading reading;
         private final KeyspaceBuilder builder;
-        private final HeapLimit heapLimit = HeapLimit.forLoads(new JavaHeap(), Runtime.getRuntime().maxMemory());
+        private final HeapLimit heapLimit =
+                HeapLimit.forLoads(new JavaHeap(), Runtime.getRuntime().maxMemory());
         private final long beganNanos = System.nanoTime();
         private long keysDelayed;
         private long bytesRead;

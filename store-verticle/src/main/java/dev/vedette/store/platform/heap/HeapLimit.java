@@ -9,7 +9,8 @@ package dev.vedette.store.platform.heap;
  */
 public final class HeapLimit {
 
-    public static final String REMEDY = "Restart the server with more memory, or with a larger -Xmx in VEDETTE_JAVA_OPTS.";
+    public static final String REMEDY =
+            "Restart the server with more memory, or with a larger -Xmx in VEDETTE_JAVA_OPTS.";
 
     private static final int MARGIN_SHARE = 16;
     private static final long LARGE_MARGIN_BYTES = 32L << 20;

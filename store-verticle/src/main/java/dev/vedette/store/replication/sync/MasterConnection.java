@@ -1,6 +1,5 @@
 package dev.vedette.store.replication.sync;
 
-import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.commands.Args;
@@ -10,6 +9,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.ClockAnnotation;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
+import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.change.ByteQueue;
@@ -161,7 +161,8 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         if (failure.isHeapFull()) {
             // A full sync would drop this copy for one that does not fit either.
             dataset.replication.stop(failure.cause());
-            log("Replication is stopped, because " + failure.cause() + ". This replica's data is outdated. " + HeapLimit.REMEDY);
+            log("Replication is stopped, because " + failure.cause() + ". This replica's data is outdated. "
+                    + HeapLimit.REMEDY);
         } else if (isResyncFutile(failure)) {
             resyncs = 0;
             dataset.replication.stop(failure.cause());

@@ -1,7 +1,5 @@
 package dev.vedette.store.state.change;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore.BacklogState;
 import dev.vedette.bus.local.ToStore.LinkState;
@@ -12,8 +10,10 @@ import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
 import dev.vedette.syntax.RandomId;
 import io.vertx.core.net.NetSocket;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -432,7 +432,9 @@ public final class ReplicationState {
     private int count(Predicate<ReplicaProgress> isThere) {
         int reached = 0;
         for (ReplicaProgress replica : replicas.values()) {
-            if (replica.status() == ReplicaStatus.ONLINE && isThere.test(replica) && !readers.contains(replica.clientId())) {
+            if (replica.status() == ReplicaStatus.ONLINE
+                    && isThere.test(replica)
+                    && !readers.contains(replica.clientId())) {
                 reached++;
             }
         }

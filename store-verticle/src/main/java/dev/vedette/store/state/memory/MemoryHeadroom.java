@@ -1,7 +1,7 @@
 package dev.vedette.store.state.memory;
 
-import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.machine.MemoryBounds;
+import dev.vedette.store.platform.heap.HeapLimit;
 import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.store.state.instance.ServerClock;
 import java.lang.System.Logger.Level;

@@ -1,6 +1,5 @@
 package dev.vedette.store.state.memory;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +9,8 @@ import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.platform.heap.JavaHeap;
 import dev.vedette.wire.resp.Reply;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,7 +115,7 @@ class UncountedHeapTest {
         for (int i = 0; i < 6000; i++) {
             client.command("SET", "a" + i, "v");
         }
-        List<Reply> replies = client.command("EXEC").elements();
+        List<Reply> replies = Objects.requireNonNull(client.command("EXEC")).elements();
 
         assertTrue(heap.usedBytes() < HEAP_BYTES && heap.usedBytes() > HEAP_BYTES * 15 / 16);
         assertEquals(keys(), replies.stream().filter(OK::equals).count());

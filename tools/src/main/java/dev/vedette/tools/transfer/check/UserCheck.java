@@ -47,6 +47,8 @@ public record UserCheck(Side source, List<Member> shards, TransferTarget target,
     }
 
     private static List<String> names(Reply users) {
-        return users.elements().stream().map(user -> String.valueOf(user.text())).toList();
+        return users.elements().stream()
+                .map(user -> String.valueOf(user.text()))
+                .toList();
     }
 }

@@ -1,7 +1,5 @@
 package dev.vedette.tools.transfer.copy;
 
-import dev.vedette.wire.rdb.ReplicaProfile;
-import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
@@ -9,9 +7,11 @@ import dev.vedette.tools.compare.ServerKeys;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.MasterWatch;
+import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.tools.transfer.destination.Exclusions;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
+import dev.vedette.wire.rdb.ReplicaProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +76,8 @@ record SourceChecks(ServerConnections nodes, MasterWatch.Master master, Transfer
             rules.add("WAIT");
         }
         if (rules.isEmpty()
-                || !nodes.queryIfAllowed(master.address(), "REPLCONF", ReplicaProfile.READER_OPTION, "1").isError()) {
+                || !nodes.queryIfAllowed(master.address(), "REPLCONF", ReplicaProfile.READER_OPTION, "1")
+                        .isError()) {
             return;
         }
         String text = master.address() + " counts this tool as a replica for " + String.join(" and ", rules)

@@ -1,6 +1,5 @@
 package dev.vedette.tools.transfer.fence;
 
-import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
@@ -8,6 +7,7 @@ import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.transfer.copy.LiveCopy;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.tools.transfer.report.ClosingReport;
 import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.wire.resp.Reply;

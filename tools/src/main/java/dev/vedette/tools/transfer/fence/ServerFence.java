@@ -1,11 +1,11 @@
 package dev.vedette.tools.transfer.fence;
 
-import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.transfer.deployment.CommandProbe;
 import dev.vedette.tools.transfer.deployment.Side;
+import dev.vedette.tools.transfer.deployment.WriteMinimum;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
