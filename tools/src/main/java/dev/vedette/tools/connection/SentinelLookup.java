@@ -1,5 +1,6 @@
 package dev.vedette.tools.connection;
 
+import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.client.topology.MasterClaim;
@@ -46,9 +47,7 @@ public record SentinelLookup(
                 .map(CompletableFuture::join)
                 .toList();
         if (views.isEmpty()) {
-            throw notFound(queries.stream()
-                    .map(query -> query.exceptionNow().getMessage())
-                    .collect(Collectors.joining("; ")));
+            throw notFound(queries.stream().map(CompletableFuture::exceptionNow).toList());
         }
         List<MasterClaim<Endpoint>> claims = views.stream().map(View::claim).toList();
         return views.get(claims.indexOf(MasterClaim.choose(claims, null).orElseThrow()));
@@ -70,7 +69,7 @@ public record SentinelLookup(
             if (master != null) {
                 master.close();
             }
-            throw notFound(failure.getMessage());
+            throw notFound(List.of(failure));
         }
     }
 
@@ -91,7 +90,7 @@ public record SentinelLookup(
         } catch (IOException failure) {
             String cause = String.valueOf(failure.getMessage());
             throw new CompletionException(
-                    cause.contains(address + ": ") ? failure : new IOException(address + ": " + cause));
+                    cause.contains(address + ": ") ? failure : new IOException(address + ": " + cause, failure));
         }
     }
 
@@ -104,10 +103,17 @@ public record SentinelLookup(
         return frame.isError() ? new Reply.Error(frame.text()) : new Reply.Bulk(ByteText.bytes(frame.text()));
     }
 
-    private IOException notFound(@Nullable String causes) {
-        String remedy = String.valueOf(causes).contains("NOAUTH")
+    private IOException notFound(List<Throwable> failures) {
+        String causes = failures.stream().map(Throwable::getMessage).collect(Collectors.joining("; "));
+        String remedy = failures.stream().anyMatch(failure -> kindOf(failure) == ErrorKind.LOGIN)
                 ? "\nPass the sentinels' password with --sentinel-password-file, and the master's with --password-file."
                 : "";
         return new IOException("cannot find the master '" + name + "': " + causes + remedy);
+    }
+
+    /** After an error reply, the message of the root cause starts with that reply. */
+    private static ErrorKind kindOf(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? ErrorKind.of(String.valueOf(failure.getMessage())) : kindOf(cause);
     }
 }
