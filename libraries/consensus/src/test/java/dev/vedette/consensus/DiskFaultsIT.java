@@ -30,7 +30,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DiskFaultsIT {
 
     @ParameterizedTest
-    @CsvSource({"follower, ENOSPC", "follower, EIO", "follower, LASTING_EIO", "leader, ENOSPC", "leader, EIO", "leader, LASTING_EIO"})
+    @CsvSource({
+        "follower, ENOSPC",
+        "follower, EIO",
+        "follower, LASTING_EIO",
+        "leader, ENOSPC",
+        "leader, EIO",
+        "leader, LASTING_EIO"
+    })
     void aVoterSurvivesAFaultAtEveryOperation(String role, Fault first, @TempDir Path home) throws IOException {
         Program.Result result = Program.java(Sweep.class, FaultyFileSystem.JVM_OPTION, "-XX:TieredStopAtLevel=1")
                 .env("FIRST_FAULT", first.name())
@@ -113,7 +120,9 @@ class DiskFaultsIT {
         private static int round(Path directory, int operation, Fault fault) throws IOException {
             FaultyDisk disk = FaultyFileSystem.mount(directory);
             disk.neverTear("acknowledged");
-            try (ScriptedVoter voter = System.getenv("ROLE").equals("leader") ? new ScriptedLeader(disk.root()) : new ScriptedFollower(disk.root())) {
+            try (ScriptedVoter voter = System.getenv("ROLE").equals("leader")
+                    ? new ScriptedLeader(disk.root())
+                    : new ScriptedFollower(disk.root())) {
                 int start = disk.operations();
                 disk.fail(operation, fault, operation);
                 for (Disk.Task step : voter.script()) {

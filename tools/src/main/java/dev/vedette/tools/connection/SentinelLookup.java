@@ -1,6 +1,5 @@
 package dev.vedette.tools.connection;
 
-import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.client.topology.MasterClaim;
@@ -8,6 +7,7 @@ import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.time.Duration;

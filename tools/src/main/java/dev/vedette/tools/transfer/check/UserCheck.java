@@ -1,9 +1,9 @@
 package dev.vedette.tools.transfer.check;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.topology.Member;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.Member;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
