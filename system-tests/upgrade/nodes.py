@@ -47,6 +47,21 @@ class Scenario(NodeGroup):
         for node in self.servers:
             node.call("CONFIG", "REWRITE")
 
+    def change_everywhere(self, installation: Path, first: int) -> None:
+        """Changes a setting at an upgraded node and then at the last one, and requires that it reaches all servers."""
+        for value, sentinel in enumerate((self.sentinels[0], self.sentinels[-1]), start=10 * first):
+            run(installation / "bin/vedette", "group", "set", "acllog-max-len", str(value), "--node", sentinel.endpoint,
+                "--password-file", self.password_file)
+            wanted = ["acllog-max-len", str(value)]
+            wait_until("all servers have the change", lambda: all(node.call("CONFIG", "GET", wanted[0]) == wanted for node in self.servers))
+
+    def require_adoption(self, writer: Writer) -> None:
+        """The first change after the upgrade moves the settings into the map. The next start deletes the former files."""
+        self.change_everywhere(HOME, 3)
+        self.roll(self.servers[:1], HOME, writer)
+        former = [path for name in ("group.conf", "group-settings.json") for path in self.servers[0].data.glob(name)]
+        require(not former, f"{former} remain")
+
     def require_settings(self) -> None:
         for node in self.servers:
             with node.connect() as connection:
@@ -77,6 +92,7 @@ class Scenario(NodeGroup):
         """Upgrades all hosts, and kills the master when `before_kill` of them have the new version."""
         self.roll(self.servers[:before_kill], HOME, writer)
         self.kill_master(writer)
+        self.change_everywhere(self.old, before_kill)
         self.roll(self.servers[before_kill:], HOME, writer)
         leaks = [path for node in self.servers for path in node.directory.rglob("*.conf") if PASSWORD.encode() in path.read_bytes()]
         require(not leaks, f"the password remains in {leaks}")
@@ -92,6 +108,7 @@ class Scenario(NodeGroup):
                 # From now on, the nodes log in to each other with the cluster secret.
                 self.change_group("add-password", self.write_password("new-password", "second-password"))
                 self.upgrade(2, writer)
+            self.require_adoption(writer)
         wait_until("all servers have the same digest", lambda: len({node.call("DEBUG", "DIGEST") for node in self.servers}) == 1)
         lost = writer.lost(self.forwarders[CLIENT_HOST])  # this forwarder still runs the old version
         print(f"{len(lost)} of {len(writer.acknowledged)} acknowledged writes were lost")

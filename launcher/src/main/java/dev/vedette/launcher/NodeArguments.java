@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
@@ -75,6 +77,14 @@ final class NodeArguments {
 
     private static @Nullable OptionSpec option(picocli.CommandLine parser, String flag) {
         return parser.getCommandSpec().optionsMap().get(flag.split("=", 2)[0]);
+    }
+
+    /** Returns the names of the directives on the command line. */
+    Set<String> flagged() {
+        return ofServer.stream()
+                .filter(argument -> argument.startsWith("--"))
+                .map(argument -> ByteText.lower(argument.substring(2).split(" ", 2)[0]))
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether the console has its own credentials for the servers. */

@@ -9,6 +9,7 @@ import dev.vedette.syntax.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Every other argument is that of vedette-server, such as --dir, --bind, --requirepass or --cluster-secret-file."
-                    + " Quorum mode, appendonly yes and appendfsync always are the defaults.",
+                    + " A new group has a write quorum and fsyncs each write, whatever its hosts' files say. To lower that, give all founders"
+                    + " a flag such as --appendfsync everysec, or use 'vedette group set'.",
             "",
             "Each flag of vedette-console is available with a prefix, such as --console-host or --console-port."
                     + " --console-anonymous makes every visitor an administrator, despite a password.",
@@ -126,7 +128,7 @@ final class NodeFlags {
     }
 
     /** Validates the flags. The exception's message is for the operator. */
-    NodeOptions options(List<String> bindAddresses) throws IOException {
+    NodeOptions options(List<String> bindAddresses, Set<String> flagged) throws IOException {
         if (masterPort < 0 || sentinelPort < 1 || Math.max(masterPort, sentinelPort) > PORT_MAX) {
             throw new IOException("--master-port and --sentinel-port must be port numbers.");
         } else if (masterWaitMillis <= 0 || downAfterMillis != null && downAfterMillis <= 0) {
@@ -142,6 +144,7 @@ final class NodeFlags {
                 masterPort,
                 masterWaitMillis,
                 downAfterMillis,
-                instanceId);
+                instanceId,
+                flagged);
     }
 }

@@ -88,7 +88,7 @@ public final class NodeMain {
             config.assign("requirepass", password);
             config.withhold("requirepass", password::equals);
         }
-        NodeOptions options = arguments.flags.options(config.bindAddresses());
+        NodeOptions options = arguments.flags.options(config.bindAddresses(), arguments.flagged());
         HazelcastFile cluster = clusterFile(commandLine, options);
         Consumer<List<String>> onHosts = commandLine.clusterConfig() == null ? cluster::setHosts : _ -> {};
         GroupNode node = new GroupNode(

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.ParameterException;
@@ -75,7 +76,7 @@ class NodeArgumentsTest {
         }
         for (String line : List.of("--master-port 65536", "--down-after-milliseconds 0", "--master-name a,b")) {
             IOException refusal =
-                    assertThrows(IOException.class, () -> parse(line).flags.options(List.of("10.0.0.1")));
+                    assertThrows(IOException.class, () -> parse(line).flags.options(List.of("10.0.0.1"), Set.of()));
             assertTrue(refusal.toString().contains(line.substring(0, line.indexOf(' '))), line);
         }
     }

@@ -59,23 +59,23 @@ final class RunningSentinel {
         Encryption outgoing = options.config().isOn("tls-replication") ? encryption : null;
         LinkCredentials credentials = new LinkCredentials(known);
         links = new Links(vertx, options.config().bindSourceAddress(), outgoing, credentials, hosts, decider::submit);
-        quorum = new QuorumGroups(new Environment(
-                vertx.getOrCreateContext(),
-                // The port separates sentinels that share a directory.
-                options.config()
-                        .directory()
-                        .resolve("quorum-" + options.config().anyPort()),
-                options.config().electionTimeoutMs(),
-                options.config().show("availability-zone"),
-                options.config().bindSourceAddress(),
-                outgoing,
-                credentials,
-                hosts,
-                links,
-                known::state,
-                known::rules,
-                decider::submit,
-                log));
+        quorum = new QuorumGroups(
+                new Environment(
+                        vertx.getOrCreateContext(),
+                        SentinelControl.voterDirectory(
+                                options.config().directory(), options.config().anyPort()),
+                        options.config().electionTimeoutMs(),
+                        options.config().show("availability-zone"),
+                        options.config().bindSourceAddress(),
+                        outgoing,
+                        credentials,
+                        hosts,
+                        links,
+                        known::state,
+                        known::rules,
+                        decider::submit,
+                        log),
+                host::calledBy);
         links.onInfo(quorum::infoReceived);
         decider.afterStep(quorum::stateChanged);
         scripts = new NotificationScripts(

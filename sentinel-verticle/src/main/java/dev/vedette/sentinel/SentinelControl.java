@@ -2,41 +2,25 @@ package dev.vedette.sentinel;
 
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.ManagedUsers;
-import dev.vedette.net.HostPort;
-import dev.vedette.sentinel.decide.Address;
+import dev.vedette.controller.group.GroupMap;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Event.Setting;
-import dev.vedette.sentinel.decide.KnownSentinel;
 import dev.vedette.sentinel.decide.Master;
-import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.quorum.QuorumGroups;
 import dev.vedette.sentinel.serve.SentinelAccess;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /** Lets a node manage its own sentinel, without a connection or a password. Thread-safe. */
 @ApiStatus.Internal
 public final class SentinelControl {
-
-    /**
-     * One master's group, as this sentinel knows it.
-     *
-     * @param sentinels the other sentinels, by run ID
-     * @param definitions those of the Raft map, or null without a map
-     */
-    public record Group(
-            String ownId,
-            Map<String, HostPort> sentinels,
-            @Nullable Map<String, String> definitions) {}
 
     private final Context context;
     private final RuntimeState runtime;
@@ -52,24 +36,25 @@ public final class SentinelControl {
         this.acl = acl;
     }
 
-    public Future<Group> group(String name) {
-        return withMaster(name, master -> {
-            Map<String, HostPort> sentinels = new HashMap<>();
-            master.sentinels().forEach(sentinel -> sentinels.put(sentinel.runId(), hostPort(sentinel.address())));
-            return Future.succeededFuture(new Group(runtime.state().myId(), sentinels, quorum.definitions(master)));
-        });
+    /** The port separates sentinels that share a directory. */
+    static Path voterDirectory(Path directory, int port) {
+        return directory.resolve("quorum-" + port);
+    }
+
+    /** Returns the file in which a sentinel with this directory and port stores a master's maps. */
+    public static Path mapFile(Path directory, int port, String name) {
+        return QuorumGroups.mapFile(voterDirectory(directory, port), name);
+    }
+
+    /** Subscribes a node to its group. Call it on the sentinel's event loop, once the sentinel monitors the master. */
+    public GroupMap subscribe(String name, GroupMap.Subscriber node) {
+        return quorum.subscribe(Objects.requireNonNull(runtime.state().masters().get(name), name), node);
     }
 
     /** Returns whether the master's group needs this sentinel as a voter, and has not added it yet. */
     public Future<Boolean> awaitsVote(String name) {
         return withMaster(
                 name, master -> Future.succeededFuture(quorum.status(master).awaitsVote()));
-    }
-
-    /** Commits the changed definitions, unless one of the expected ones differs. */
-    public Future<Void> define(String name, Map<String, String> expected, Map<String, String> changed) {
-        return withMaster(
-                name, master -> quorum.define(master, expected, changed).mapEmpty());
     }
 
     /** See {@link Acl#manage}. */
@@ -91,50 +76,9 @@ public final class SentinelControl {
         });
     }
 
-    /**
-     * Forgets a removed host: its voter and its place in the map, and then its sentinel and its server. Fails while it runs.
-     * Does nothing once another sentinel has its address.
-     */
-    public Future<Void> forgetHost(String name, String sentinelId, HostPort sentinel, HostPort server) {
-        return withMaster(name, master -> {
-            Address monitored = monitored(master, server);
-            if (!master.sentinels().has(sentinelId) && (monitored == null || hasSentinelAt(master, sentinel))) {
-                return Future.succeededFuture();
-            }
-            Future<?> unlisted = quorum.definitions(master) == null
-                    ? Future.succeededFuture()
-                    : quorum.forgetHost(master, sentinel, server);
-            return unlisted.compose(_ -> ask((at, id) -> new Event.HostRemoved(at, id, name, sentinelId, monitored)));
-        });
-    }
-
     /** Passes the Raft leadership to another voter, if this sentinel has it. */
     public Future<Void> resign() {
         return onLoop(quorum::resign);
-    }
-
-    private static @Nullable Address monitored(Master master, HostPort server) {
-        List<Address> servers = new ArrayList<>(List.of(master.node().address()));
-        for (Replica replica : master.replicas()) {
-            servers.add(replica.address());
-        }
-        return servers.stream()
-                .filter(each -> server.matches(hostPort(each)))
-                .findAny()
-                .orElse(null);
-    }
-
-    private static boolean hasSentinelAt(Master master, HostPort address) {
-        for (KnownSentinel sentinel : master.sentinels()) {
-            if (address.matches(hostPort(sentinel.address()))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static HostPort hostPort(Address address) {
-        return new HostPort(address.host(), address.port());
     }
 
     private Future<Void> ask(SentinelAccess.Request request) {

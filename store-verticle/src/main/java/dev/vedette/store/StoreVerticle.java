@@ -50,6 +50,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -496,6 +497,17 @@ public final class StoreVerticle extends VerticleBase {
     @ApiStatus.Internal
     public <T> Future<T> withUsers(Function<Acl, T> action) {
         return onLoop(running -> action.apply(running.users.acl()));
+    }
+
+    /** Runs an action on the configuration, on the event loop and between scripts. It also receives whether data is loading. Thread-safe. */
+    @ApiStatus.Internal
+    public <T> Future<T> withConfig(BiFunction<ServerConfig, Boolean, T> action) {
+        return onLoop(running ->
+                        Future.<T>future(result -> running.controlled.betweenScripts(() -> Future.succeededFuture()
+                                .map(_ -> action.apply(
+                                        config, running.controlled.condition().loading()))
+                                .onComplete(result))))
+                .compose(Function.identity());
     }
 
     /** Makes a replica that is about to stop leave the in-sync set, or with false, lets it return. Thread-safe. */

@@ -133,9 +133,14 @@ public final class Forwarder {
                 .orElse("");
     }
 
-    /** Replaces the configured sentinels. A former one is dropped once it fails and no other sentinel lists it. */
-    public void useSentinels(List<Endpoint> sentinels) {
-        loop.runOnContext(_ -> watch.configure(sentinels));
+    /** Names the master for a forwarder without sentinels. Call it after each change of the master or its epoch. */
+    public void useMaster(Endpoint address) {
+        loop.runOnContext(_ -> {
+            if (!closing && !address.equals(master())) {
+                switchTo(address);
+            }
+            alert();
+        });
     }
 
     /** Returns the statistics as lines of INFO. */

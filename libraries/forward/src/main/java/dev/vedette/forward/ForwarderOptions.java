@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a {@link Forwarder}. The logins and TLS apply only to its own queries, never to forwarded clients.
  *
- * @param sentinels the first sentinels, which name the others
+ * @param sentinels the first sentinels, which name the others; none if the caller names the master
  * @param encryption returns null for plain text
  * @param keepAliveSeconds returns the {@code tcp-keepalive} of each new connection, to a client or a node
  * @param bufferBytes limits the bytes that wait for slow sockets, in all connections together

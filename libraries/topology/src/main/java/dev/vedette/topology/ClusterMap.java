@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param shards by shard id, sorted
  * @param voters the voters' ids or addresses, for display only; the Raft configuration is authoritative
  * @param featureLevel the {@link FeatureLevel} whose rules apply
+ * @param group null unless the map belongs to a group of nodes
  */
 public record ClusterMap(
         String clusterId,
@@ -30,7 +31,8 @@ public record ClusterMap(
         List<Migration> migrations,
         List<String> voters,
         int featureLevel,
-        @Nullable Definitions definitions) {
+        @Nullable Definitions definitions,
+        @Nullable Group group) {
 
     /** The fewest voters that can lose one and keep a majority. */
     public static final int MIN_VOTERS = 3;
@@ -96,7 +98,19 @@ public record ClusterMap(
                 Map.of(leader.nodeId(), Node.registered(leader.nodeId(), endpoint, shard.id(), leader.startId(), 1));
         var shards = Map.of(shard.id(), shard);
         return new ClusterMap(
-                clusterId, 1, shard.epoch(), sharded, quorum, nodes, shards, List.of(), List.of(), List.of(), 0, null);
+                clusterId,
+                1,
+                shard.epoch(),
+                sharded,
+                quorum,
+                nodes,
+                shards,
+                List.of(),
+                List.of(),
+                List.of(),
+                0,
+                null,
+                null);
     }
 
     /**
@@ -150,9 +164,14 @@ public record ClusterMap(
         return nodes.size() < MIN_VOTERS || voters.size() >= wantedVoters();
     }
 
-    /** Returns true for the last map of a replication group that has left quorum mode. */
+    /** Returns true for the last map of a replication group that has left quorum mode. A group of nodes keeps its map. */
     public boolean released() {
-        return !sharded && !writeQuorum.enabled();
+        return !sharded && !writeQuorum.enabled() && group == null;
+    }
+
+    /** Returns true if this is the map of that group of nodes, or the ID is empty. */
+    public boolean mayBelongTo(String groupId) {
+        return groupId.isEmpty() || (group != null && group.id().equals(groupId));
     }
 
     /** Returns the node's shard, or null if the node is not in the map. */

@@ -3,7 +3,9 @@ package dev.vedette.topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A mutable copy of a map, from which a later version is built. */
 final class Draft {
@@ -25,6 +27,10 @@ final class Draft {
     List<String> voters;
     int featureLevel;
     Definitions definitions;
+
+    @Nullable
+    Group group;
+
     long currentEpoch;
 
     Draft(ClusterMap base, long version) {
@@ -38,6 +44,7 @@ final class Draft {
         voters = base.voters();
         featureLevel = base.featureLevel();
         definitions = base.definitions();
+        group = base.group();
         currentEpoch = base.currentEpoch();
     }
 
@@ -112,6 +119,7 @@ final class Draft {
                 && writeQuorum.equals(base.writeQuorum())
                 && voters.equals(base.voters())
                 && definitions.equals(base.definitions())
+                && Objects.equals(group, base.group())
                 && featureLevel == base.featureLevel();
         return same ? base : toMap();
     }
@@ -131,6 +139,7 @@ final class Draft {
                 migrations,
                 voters,
                 featureLevel,
-                definitions);
+                definitions,
+                group);
     }
 }

@@ -11,8 +11,11 @@ public final class FeatureLevel {
     /** Adds {@code Define} and {@code ClearDefinitions}. */
     public static final int DEFINITIONS = 2;
 
+    /** Adds the map's {@link Group}, and the changes of it. */
+    public static final int GROUP = 3;
+
     /** The highest level that this version supports. */
-    public static final int LATEST = DEFINITIONS;
+    public static final int LATEST = GROUP;
 
     private FeatureLevel() {}
 }

@@ -2,6 +2,7 @@ package dev.vedette.topology;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of the map. The simple name of each record is its type in the Raft log, so do not rename one.
@@ -99,4 +100,19 @@ public sealed interface MapChange {
 
     /** Removes all definitions for a flush of the shard, unless a failover has discarded that flush since. */
     record ClearDefinitions(String shardId, long epoch) implements MapChange {}
+
+    /**
+     * Gives the map its group, once.
+     *
+     * @param replaced the definitions in which an earlier release has kept the group's settings
+     */
+    record AdoptGroup(Group group, Map<String, String> replaced) implements MapChange {}
+
+    record AdmitMember(String id, Group.Member member) implements MapChange {}
+
+    /** @param revision the group's revision after the change */
+    record RemoveMember(String id, long revision) implements MapChange {}
+
+    /** @param sentinelsUser applies unless the group has one */
+    record EditSettings(Group.Edit edit, @Nullable String sentinelsUser) implements MapChange {}
 }

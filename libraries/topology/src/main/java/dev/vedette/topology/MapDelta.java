@@ -2,6 +2,7 @@ package dev.vedette.topology;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the added and changed nodes
  * @param shards the added and changed shards
  * @param definitions a patch, or null if they are unchanged
+ * @param group null if it is unchanged
  */
 public record MapDelta(
         String clusterId,
@@ -26,7 +28,8 @@ public record MapDelta(
         List<Migration> migrations,
         List<String> voters,
         int featureLevel,
-        @Nullable Definitions definitions) {
+        @Nullable Definitions definitions,
+        @Nullable Group group) {
 
     public static MapDelta between(ClusterMap base, ClusterMap next) {
         return new MapDelta(
@@ -43,7 +46,8 @@ public record MapDelta(
                 next.migrations(),
                 next.voters(),
                 next.featureLevel(),
-                base.definitions().patchTo(next.definitions()));
+                base.definitions().patchTo(next.definitions()),
+                Objects.equals(base.group(), next.group()) ? null : next.group());
     }
 
     public boolean appliesTo(ClusterMap map) {
@@ -67,7 +71,8 @@ public record MapDelta(
                 migrations,
                 voters,
                 featureLevel,
-                definitions == null ? base.definitions() : base.definitions().patched(definitions));
+                definitions == null ? base.definitions() : base.definitions().patched(definitions),
+                group == null ? base.group() : group);
     }
 
     static <T> Map<String, T> changed(Map<String, T> base, Map<String, T> next) {

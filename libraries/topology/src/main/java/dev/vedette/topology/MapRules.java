@@ -49,6 +49,10 @@ public final class MapRules {
             case MapChange.AbortMigration abort -> SlotRules.end(draft, abort.id());
             case MapChange.Define define -> Definitions.define(draft, define);
             case MapChange.ClearDefinitions clear -> Definitions.clear(draft, clear);
+            case MapChange.AdoptGroup adopt -> GroupRules.adopt(draft, adopt);
+            case MapChange.AdmitMember admit -> GroupRules.admit(draft, admit);
+            case MapChange.RemoveMember remove -> GroupRules.remove(draft, remove);
+            case MapChange.EditSettings edit -> GroupRules.edit(draft, edit);
         }
         return draft;
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockedMs for how long it has been unable to commit as the master, or 0
  * @param founding the founding that it has accepted, if any
  * @param proposals the changes that it wants; it repeats each until a map shows the outcome
- * @param stale true for a cluster-mode replica that has not synchronized with its shard, or that lost its master link
+ * @param stale true for a replica that has not synchronized with its shard, or in cluster mode has lost its master link
  *     longer ago than {@code cluster-replica-validity-factor} allows
  * @param featureLevel the highest {@link FeatureLevel} that the node supports
  * @param diskFailing true while the node's persistence fails, so that it would refuse writes as a master

@@ -6,13 +6,13 @@ import dev.vedette.client.Login;
 import dev.vedette.console.Logins;
 import dev.vedette.console.settings.HostNode;
 import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.controller.node.GroupFollower;
 import dev.vedette.syntax.ByteText;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a node's console the current password and members. Thread-safe. */
-record ConsoleLink(NodeAccess access, SettingsKeeper keeper, GroupHosts hosts, boolean hasOwnLogin)
-        implements HostNode {
+record ConsoleLink(NodeAccess access, GroupFollower follower, boolean hasOwnLogin) implements HostNode {
 
     @Override
     public @Nullable NodeLogin login() {
@@ -22,7 +22,7 @@ record ConsoleLink(NodeAccess access, SettingsKeeper keeper, GroupHosts hosts, b
         Login member = access.activeMemberLogin();
         String rules = defaultUser();
         return member != null
-                        && Acl.DEFAULT.equals(keeper.settings().sentinelsUser())
+                        && Acl.DEFAULT.equals(follower.group().settings().sentinelsUser())
                         && rules != null
                         && !UserRules.needsNoPassword(rules)
                 ? new Logins.Login(ManagedUsers.MEMBER, String.valueOf(member.password()))
@@ -31,7 +31,7 @@ record ConsoleLink(NodeAccess access, SettingsKeeper keeper, GroupHosts hosts, b
 
     @Override
     public boolean acceptsPassword(String password) {
-        if (keeper.settings().users().values().stream()
+        if (follower.group().settings().users().values().stream()
                 .anyMatch(rules -> UserRules.admitsAdministrator(rules, password))) {
             return true;
         }
@@ -41,11 +41,13 @@ record ConsoleLink(NodeAccess access, SettingsKeeper keeper, GroupHosts hosts, b
     }
 
     private @Nullable String defaultUser() {
-        return keeper.settings().users().get(Acl.DEFAULT);
+        return follower.group().settings().users().get(Acl.DEFAULT);
     }
 
     @Override
     public boolean hasRemoved(String host) {
-        return hosts.hasRemoved(host);
+        String name = Peers.normalize(host);
+        return follower.group().departed().values().stream()
+                .anyMatch(gone -> gone.host().equals(name));
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.node;
 
+import dev.vedette.controller.node.DataSummary;
 import dev.vedette.info.InfoFields;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.log.ServerLog;
@@ -49,12 +50,9 @@ final class DataProbe {
     }
 
     /** Blocks for as long as a start takes. Throws if the node's default of appendonly would hide a newer dump. */
-    static DataSummary read(ServerConfig config) throws IOException, FatalConfigException {
+    static DataSummary read(ServerConfig config, boolean aofIsExplicit) throws IOException, FatalConfigException {
         DataSummary data = load(config, hasAof(config));
-        if (hasAof(config)
-                && !config.isGiven("appendonly")
-                && isDumpNewer(config)
-                && !data.covers(load(config, false))) {
+        if (hasAof(config) && !aofIsExplicit && isDumpNewer(config) && !data.covers(load(config, false))) {
             throw new IOException(config.getPath("dbfilename")
                     + " is newer than the AOF beside it, and has other data. Move the outdated one away.");
         }
@@ -116,10 +114,24 @@ final class DataProbe {
         return content.compose(replies -> store.info().map(info -> summary(replies, InfoFields.parse(info))));
     }
 
+    /** Returns whether a running server has no data. */
+    static Future<Boolean> isEmpty(StoreVerticle store) {
+        return store.administer(List.of(List.of("FT._LIST")))
+                .compose(indexes -> store.info().map(info -> showsNoData(InfoFields.parse(info), indexes)));
+    }
+
+    /** Returns whether a server has no keys, function libraries or search indexes, and is not about to load any. The replies end with that of FT._LIST. */
+    private static boolean showsNoData(InfoFields info, Buffer replies) {
+        return replies.toString(StandardCharsets.ISO_8859_1).endsWith("*0\r\n")
+                && info.text("loading").equals("0")
+                && !info.sections().containsKey("Keyspace")
+                && info.number("number_of_libraries", 0) == 0
+                && info.number("master_sync_in_progress", 0) == 0;
+    }
+
     private static DataSummary summary(Buffer replies, InfoFields info) {
-        boolean hasIndexes = !replies.toString(StandardCharsets.ISO_8859_1).endsWith("*0\r\n");
         String digest = UUID.nameUUIDFromBytes(replies.getBytes()).toString();
-        return DataSummary.showsNoData(info, hasIndexes)
+        return showsNoData(info, replies)
                 ? DataSummary.EMPTY
                 : new DataSummary(digest, info.text("master_replid"), info.number("master_repl_offset", 0));
     }

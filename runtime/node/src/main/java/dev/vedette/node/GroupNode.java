@@ -1,11 +1,21 @@
 package dev.vedette.node;
 
 import dev.vedette.assembly.SentinelAssembly;
-import dev.vedette.client.Endpoint;
 import dev.vedette.console.settings.HostNode;
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.group.GroupMap;
+import dev.vedette.controller.node.DataSummary;
+import dev.vedette.controller.node.GroupChanges;
+import dev.vedette.controller.node.GroupFollower;
+import dev.vedette.controller.node.GroupStart;
+import dev.vedette.controller.node.Hello;
+import dev.vedette.controller.node.StartRules;
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.forward.Forwarder;
 import dev.vedette.membership.HazelcastMember;
+import dev.vedette.net.HostPort;
 import dev.vedette.net.LocalPorts;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.process.Installation;
 import dev.vedette.process.NotifySocket;
 import dev.vedette.process.ProcessVertx;
@@ -13,13 +23,16 @@ import dev.vedette.process.Version;
 import dev.vedette.process.log.ServerLog;
 import dev.vedette.sentinel.SentinelControl;
 import dev.vedette.sentinel.SentinelOptions;
+import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.server.HostedServer;
 import dev.vedette.server.MonitoringPort;
 import dev.vedette.server.PidFile;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.topology.Group;
 import dev.vedette.training.jit.WarmUpSwitch;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -28,16 +41,22 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A server, a sentinel and a forwarder in one process. Each has its own event loop, so that a busy store silences no other. */
 public final class GroupNode {
+    /** The node stays reachable after a conflict, so that the other founders report it too. */
+    private static final long CONFLICT_SECONDS = 5;
+
+    private static final long LEAVE_RETRY_MILLIS = 2000;
 
     private final ServerConfig config;
     private final NodeOptions options;
@@ -47,11 +66,21 @@ public final class GroupNode {
     private final @Nullable Path pidFile;
     private final NodeAccess access;
     private final NodeFiles files;
-    private final SettingsKeeper settings;
-    private final GroupHosts hosts;
+    private final Durability durability;
+    private final Hello.Configuration self;
+    private final NodeParts parts;
+    private final GroupFollower follower;
+    private final PeerExchange exchange;
     private final Consumer<List<String>> onHosts;
     private final Forwarder forwarder;
     private final Vertx sentinelVertx;
+
+    /** On the sentinel's event loop, which owns all of the node's decisions. */
+    private final Context loop;
+
+    private final Platform platform;
+    private List<String> knownHosts = List.of();
+    private volatile boolean serving;
     private volatile @Nullable SentinelAssembly currentSentinel;
     private volatile Function<String, Future<Void>> stopServer = _ -> Future.succeededFuture();
     private final AtomicBoolean leaving = new AtomicBoolean();
@@ -81,11 +110,40 @@ public final class GroupNode {
         this.exit = exit;
         this.onHosts = onHosts;
         pidFile = PidFile.of(config);
+        durability = Durability.of(config, options.flagged());
         ServerDefaults.apply(config, options.peers(), memberPasswords);
         access = new NodeAccess(config, memberPasswords);
-        files = new NodeFiles(config, options, access);
+        self = new Hello.Configuration(
+                options.member(options.peers().self(), options.witness(), access.serverPort()),
+                options.peers().hosts(),
+                "--master-name " + options.masterName() + " --port " + access.serverPort(),
+                access.secretIds(),
+                durability.founding());
+        sentinelVertx = ProcessVertx.start(1, sentinelLog);
+        loop = VertxInternals.eventLoopContext(sentinelVertx);
+        platform = new EventLoop(loop).platform(log::log);
+        files = new NodeFiles(config, options, access, platform);
+        openDirectory(protectedBus);
+        access.follow(files.stored());
+        exchange = new PeerExchange(loop, options, access);
+        parts = new NodeParts(loop, files, access, durability, options.masterName(), this::groupChanged);
+        follower = new GroupFollower(platform, self, files.stored(), parts);
+        configure(parts.directives(files.stored(), files.stored().settings()));
+        groupChanged(files.stored());
+        if (options.witness()) {
+            log.log(
+                    Level.WARNING,
+                    "This witness votes, but stores no data. Two servers replicate asynchronously, so a failover can lose acknowledged writes.");
+        } else {
+            checkServerPort();
+        }
+        forwarder = MasterPort.open(config, options, access, sentinelLog);
+        PidFile.create(pidFile, log);
+    }
+
+    private void openDirectory(boolean protectedBus) throws IOException {
         files.open();
-        if (!protectedBus && !files.hasJoined()) {
+        if (!protectedBus && files.owner() == null) {
             ServerDefaults.requireProtectedBus(config, options.peers());
         }
         RemovedFiles removed = new RemovedFiles(files, options.instanceId());
@@ -94,31 +152,31 @@ public final class GroupNode {
         if (former != null) {
             log.log(Level.WARNING, "Joining as a new node. The files of the removed one are now in " + former);
         }
-        sentinelVertx = ProcessVertx.start(1, sentinelLog);
-        settings = new SettingsKeeper(sentinelVertx, files, access, options.masterName(), log);
-        refuseIfRemoved();
-        settings.configure(config);
-        hosts = new GroupHosts(options, settings::settings);
-        if (files.hasJoined()) {
-            hosts.update(files.knownSentinels());
-        }
-        onHosts.accept(hosts.all());
-        if (options.witness()) {
-            log.log(
-                    Level.WARNING,
-                    "This witness votes, but stores no data. Two servers replicate asynchronously, so a failover can lose acknowledged writes.");
-        } else {
-            checkServerPort();
-        }
-        forwarder = MasterPort.open(config, options, access, hosts, sentinelLog);
-        PidFile.create(pidFile, log);
+        files.claim(self);
     }
 
-    private void refuseIfRemoved() throws IOException {
-        if (settings.settings().removals().containsKey(files.sentinelId())) {
-            throw new IOException(
-                    "This node has been removed from its group. To join again, start it with an empty directory.");
+    /** Lays the group's directives over a configuration that no server owns yet. */
+    private void configure(Map<String, String> directives) {
+        config.group()
+                .derive(directives, false)
+                .forEach(error -> log.log(Level.WARNING, "Cannot apply the group's settings: " + error));
+    }
+
+    private void groupChanged(Group group) {
+        List<String> hosts = follower.hosts();
+        if (!hosts.equals(knownHosts)) {
+            knownHosts = hosts;
+            onHosts.accept(hosts);
         }
+        if (serving && group.removed().containsKey(files.memberId()) && leaving.compareAndSet(false, true)) {
+            log.log(Level.WARNING, "This node has been removed from its group, and stops. Its files stay.");
+            leave();
+        }
+    }
+
+    /** A stop fails while the server cannot save. */
+    private void leave() {
+        shutdown("TERM").onComplete(_ -> exit.accept(0), _ -> sentinelVertx.setTimer(LEAVE_RETRY_MILLIS, _ -> leave()));
     }
 
     /**
@@ -127,7 +185,7 @@ public final class GroupNode {
      * @param hasOwnLogin whether the operator has given the console credentials for the servers
      */
     public HostNode forConsole(boolean hasOwnLogin) {
-        return new ConsoleLink(access, settings, hosts, hasOwnLogin);
+        return new ConsoleLink(access, follower, hasOwnLogin);
     }
 
     /** The server starts last. Until then, another one at its address would pass for it, and may be writing to the same files. */
@@ -155,115 +213,59 @@ public final class GroupNode {
      */
     public Future<Void> start(Future<HazelcastMember> member)
             throws IOException, InterruptedException, FatalConfigException {
-        PeerExchange exchange = new PeerExchange(sentinelVertx, options, access, hosts, settings::settings, readData());
-        NodeCommands commands = new NodeCommands(options, access, settings, hosts, exchange, forwarder);
-        GroupStart steps = new GroupStart(
+        SentinelHost host = new SentinelHost(
+                platform,
+                self,
+                options.masterName(),
+                files,
+                access,
+                durability,
+                follower,
+                parts,
+                forwarder,
                 exchange,
-                options.peers().self(),
-                access.serverPort(),
-                (rules, step) -> learn(rules, step, exchange),
-                log);
-        if (!files.hasJoined()) {
-            join(steps, commands);
+                readData());
+        boolean joinsNow = files.owner() == null;
+        if (joinsNow) {
+            join(host);
         }
-        exchange.groupHasWriteQuorum = files.groupHasWriteQuorum();
-        SentinelAssembly sentinel = startSentinel(commands);
+        SentinelAssembly sentinel = startSentinel(host);
         SentinelControl control = sentinel.control();
-        settings.attach(control);
-        stopServer = _ -> plannedStop(control, exchange).run(null);
+        parts.attach(control);
+        GroupMap map = onLoop(
+                () -> Future.succeededFuture(follower.follow(node -> control.subscribe(options.masterName(), node))));
+        stopServer = _ -> plannedStop(control).run(null);
         member.onSuccess(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
                 .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the Hazelcast cluster", failure));
-        if (!(steps.await() instanceof StartRules.Serve serve)) {
-            throw new IOException("SENTINEL REMOVE was sent to a starting node. Start the node again.");
-        }
-        ServerDefaults.setWriteQuorum(config, exchange.groupHasWriteQuorum);
-        if (serve.master() == null
-                && !options.witness()
-                && !ServerDefaults.hasWriteQuorum(config)
-                && control.group(options.masterName()).await().definitions() == null) {
-            // The master's own write-quorum has chosen the mode. A host that joins without that directive must not
-            // change it.
-            new Follower(exchange).modeChanged(false);
-        }
-        settings.configure(config);
-        log.log(Level.WARNING, ServerDefaults.guarantee(config));
+        StartRules.Serve serve = (StartRules.Serve) await(host.start);
         new RemovedFiles(files, options.instanceId()).recordInstance();
-        exchange.serving = true;
         Future<Void> started =
-                options.witness() ? startWitness(control) : startServer(serve.master(), control, exchange, member);
-        GroupChanges changes = new GroupChanges(sentinelVertx, options.masterName(), control, exchange, settings);
-        GroupUpkeep upkeep = new GroupUpkeep(
-                sentinelVertx,
-                options,
-                access.serverPort(),
-                control,
-                exchange,
-                settings,
-                hosts,
-                new Follower(exchange));
-        commands.serve(new NodeCommands.Running(
-                changes, new HostRemoval(sentinelVertx, options, exchange, changes, upkeep), upkeep));
-        upkeep.start();
+                options.witness() ? startWitness(control) : startServer(serve, joinsNow, control, member);
+        parts.attach(forwarder);
+        host.serve(new NodeCommands(map, new GroupChanges(platform, map), follower, parts, access));
+        serving = true;
+        loop.runOnContext(_ -> follower.reapply());
         return started;
     }
 
-    /** Takes the settings and the mode from the group, because this node's files may be outdated. */
-    private void learn(StartRules rules, StartRules.Step step, PeerExchange exchange) throws IOException {
-        if (rules.self().group() == null && !(step instanceof StartRules.Join)) {
-            return;
-        }
-        GroupSettings newest = rules.members().stream()
-                .flatMap(peer -> Stream.ofNullable(peer.shared()))
-                .map(PeerReport.Shared::settings)
-                .reduce(GroupSettings.NONE, GroupSettings::merge);
-        settings.merge(newest).otherwiseEmpty().await();
-        refuseIfRemoved();
-        // A witness does not wait for a majority, so it may know too little.
-        if (step instanceof StartRules.Serve
-                && !options.witness()
-                && rules.writeQuorum() != exchange.groupHasWriteQuorum) {
-            exchange.groupHasWriteQuorum = rules.writeQuorum();
-            files.writeMode(rules.writeQuorum());
-        }
+    private <T> T onLoop(Supplier<Future<T>> action) {
+        return Future.<T>future(result -> loop.runOnContext(
+                        _ -> Future.succeededFuture().compose(_ -> action.get()).onComplete(result)))
+                .await();
     }
 
-    /** Passes the changes of a running group to the parts of this node. */
-    private final class Follower implements GroupUpkeep.Listener {
-
-        private final PeerExchange exchange;
-
-        Follower(PeerExchange exchange) {
-            this.exchange = exchange;
-        }
-
-        @Override
-        public void hostsChanged(List<String> current) {
-            onHosts.accept(current);
-            forwarder.useSentinels(options.sentinels(current));
-        }
-
-        @Override
-        public void modeChanged(boolean writeQuorum) {
-            if (exchange.groupHasWriteQuorum != writeQuorum) {
-                exchange.groupHasWriteQuorum = writeQuorum;
-                Callable<Boolean> write = () -> {
-                    files.writeMode(writeQuorum);
-                    return writeQuorum;
-                };
-                sentinelVertx
-                        .executeBlocking(write, false)
-                        .onFailure(failure ->
-                                log.log(Level.WARNING, "Cannot record the group's mode: " + failure.getMessage()));
+    /** Returns a {@code Join} or a {@code Serve}, and throws for a conflict. */
+    private StartRules.Step await(GroupStart start) throws IOException, InterruptedException {
+        StartRules.Step step = onLoop(start::await);
+        if (step instanceof StartRules.Conflict(String message)) {
+            if (files.owner() == null) {
+                TimeUnit.SECONDS.sleep(CONFLICT_SECONDS);
+            } else if (files.needsRecord(follower.group())) {
+                files.record(follower.group());
             }
+            throw new IOException(message);
         }
-
-        @Override
-        public void removed() {
-            if (leaving.compareAndSet(false, true)) {
-                log.log(Level.WARNING, "This node has been removed from its group, and stops. Its files stay.");
-                shutdown("TERM").onComplete(_ -> exit.accept(0), _ -> leaving.set(false));
-            }
-        }
+        return step;
     }
 
     private Future<Void> startWitness(SentinelControl control) {
@@ -278,27 +280,26 @@ public final class GroupNode {
                 .mapEmpty();
     }
 
-    private PlannedStop plannedStop(SentinelControl control, PeerExchange exchange) {
+    private PlannedStop plannedStop(SentinelControl control) {
         ShutdownHandover handover = new ShutdownHandover(
-                sentinelVertx, options.peers().self(), hosts.all(), options.masterName(), exchange, forwarder);
+                sentinelVertx, options.peers().self(), follower.hosts(), options.masterName(), exchange, forwarder);
         return new PlannedStop(sentinelVertx, control, handover, log);
     }
 
-    private void join(GroupStart steps, NodeCommands commands) throws IOException, InterruptedException {
+    private void join(SentinelHost host) throws IOException, InterruptedException {
         // Lettuce and Redisson fail at a sentinel without a master, so the node first tries to join without one.
-        StartRules.Step step = steps.pollWithoutSentinel();
+        StartRules.Step step = onLoop(host.start::poll);
         if (!(step instanceof StartRules.Join)) {
-            startSentinel(commands);
-            step = steps.await();
+            startSentinel(host);
+            step = await(host.start);
             stopSentinel().await();
         }
-        if (!(step instanceof StartRules.Join(GroupView group))) {
-            throw new IOException(
-                    "SENTINEL MONITOR was sent to a node that had not joined its group. Start the node again.");
-        }
-        files.join(group);
-        hosts.update(files.knownSentinels());
-        log.log(Level.INFO, "Joined the group '" + options.masterName() + "', whose master is " + group.master());
+        StartRules.Join join = (StartRules.Join) step;
+        files.join(join);
+        log.log(
+                Level.INFO,
+                "Joined the group '" + options.masterName() + "', whose master is "
+                        + join.view().master());
     }
 
     private DataSummary readData() throws IOException, FatalConfigException {
@@ -307,22 +308,25 @@ public final class GroupNode {
         } else if (options.witness()) {
             throw new IOException(config.directory()
                     + " has a dump or an AOF, which a witness would ignore. Omit --witness, or move them away.");
-        } else if (files.hasJoined()) {
+        } else if (files.owner() != null) {
             return DataSummary.UNREAD;
         }
         log.log(Level.INFO, "Reading the data in " + config.directory() + " to compare it with the other nodes'");
-        return DataProbe.read(config);
+        return DataProbe.read(
+                config,
+                durability.given().contains("appendonly")
+                        && "yes".equals(durability.own().get("appendonly")));
     }
 
-    private SentinelAssembly startSentinel(NodeCommands commands) throws IOException {
+    private SentinelAssembly startSentinel(SentinelHost host) throws IOException {
         SentinelOptions sentinelOptions = new SentinelOptions(
-                files.configureSentinel(),
-                files.sentinelFile(),
+                files.sentinel.configure(files.memberId(), follower.group(), files.owner() != null),
+                files.sentinel.path,
                 Installation.program("vedette").toString(),
                 Version.VEDETTE,
                 () -> {},
                 status -> (status == 0 ? shutdown("") : Future.succeededFuture()).onSuccess(_ -> exit.accept(status)));
-        SentinelAssembly sentinel = new SentinelAssembly(sentinelOptions, sentinelLog, commands);
+        SentinelAssembly sentinel = new SentinelAssembly(sentinelOptions, sentinelLog, host);
         currentSentinel = sentinel;
         Future<Void> deployment = sentinel.start(sentinelVertx);
         deployment.otherwiseEmpty().await();
@@ -338,31 +342,44 @@ public final class GroupNode {
     }
 
     private Future<Void> startServer(
-            Endpoint.@Nullable Tcp master,
-            SentinelControl control,
-            PeerExchange exchange,
-            Future<HazelcastMember> member)
-            throws IOException {
-        boolean hasStoredPassword = ConfigRewriter.hasStoredWithheld(config);
-        config.setMaster(master == null ? null : master.address());
-        HostedServer node = settings.attach(
+            StartRules.Serve serve, boolean joinsNow, SentinelControl control, Future<HazelcastMember> member) {
+        Group group = follower.group();
+        Map<String, String> directives = parts.directives(group, group.settings());
+        if (!joinsNow
+                && !Objects.equals(
+                        directives.get("appendonly"),
+                        parts.directives(files.stored(), files.stored().settings())
+                                .get("appendonly"))) {
+            // The files to load are those that the last run has written. A later value applies after the load.
+            directives.put("appendonly", String.valueOf(config.show("appendonly")));
+        }
+        configure(directives);
+        config.group().join(group.id());
+        config.assign(Group.WRITE_QUORUM, serve.writeQuorum().toString());
+        config.setMaster(serve.master() == null ? null : HostPort.parse(serve.master()));
+        durability.ignored(config).forEach(line -> log.log(Level.WARNING, line));
+        log.log(Level.WARNING, Durability.guarantee(config));
+        try {
+            ConfigRewriter.deleteWithheld(config);
+        } catch (IOException failure) {
+            log.log(
+                    Level.WARNING,
+                    "Cannot delete the password that an earlier release has copied to " + config.file() + ": "
+                            + ConfigurationFile.reason(failure));
+        }
+        HostedServer node = HostedServer.of(
+                ProcessVertx.start(1, log),
                 config,
-                () -> HostedServer.of(
-                        ProcessVertx.start(1, log),
-                        config,
-                        log,
-                        status -> (status == 0 ? stopOthers() : Future.succeededFuture())
-                                .onComplete(_ -> exit.accept(status))));
-        stopServer = signal -> plannedStop(control, exchange)
+                log,
+                status -> (status == 0 ? stopOthers() : Future.succeededFuture()).onComplete(_ -> exit.accept(status)));
+        parts.attach(node.store(), group, directives);
+        stopServer = signal -> plannedStop(control)
                 .run(node.store())
                 .compose(_ -> node.shutdown(signal))
                 .onFailure(_ -> node.store().setLeaving(false));
         NodeHealth health = new NodeHealth(options.masterName(), control, forwarder, node.store());
         return node.start(forwarder::info, health.checks()).onSuccess(_ -> {
-            if (hasStoredPassword) {
-                // The server logs a failure.
-                var _ = node.store().administer(List.of(List.of("CONFIG", "REWRITE")));
-            }
+            loop.runOnContext(_ -> follower.reapply());
             WarmUpSwitch.install(config, node, log);
             member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));
         });

@@ -21,9 +21,8 @@ final class MasterPort {
 
     private MasterPort() {}
 
-    /** Blocks until it listens. Without a master port, the forwarder only follows the sentinels. */
-    static Forwarder open(
-            ServerConfig config, NodeOptions options, NodeAccess access, GroupHosts hosts, System.Logger log)
+    /** Blocks until it listens. Without a master port, the forwarder only follows the master. */
+    static Forwarder open(ServerConfig config, NodeOptions options, NodeAccess access, System.Logger log)
             throws IOException {
         int maxClients =
                 (int) Math.min(config.getLong("maxclients"), ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
@@ -34,7 +33,7 @@ final class MasterPort {
                 vertx,
                 new ForwarderOptions(
                         options.masterName(),
-                        options.sentinels(hosts.all()),
+                        List.of(),
                         access::sentinelLogin,
                         access::serverLogin,
                         access::encryption,

@@ -6,6 +6,7 @@ import dev.vedette.acl.PasswordHash;
 import dev.vedette.client.Login;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.Group;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
@@ -107,9 +108,9 @@ final class NodeAccess {
         return memberPasswords.isEmpty() ? null : new Login(ManagedUsers.MEMBER, memberPasswords.getFirst(), false);
     }
 
-    /** Only a group whose nodes have all been upgraded may use it, because a node of an earlier version rejects it. */
-    void useMemberLogin() {
-        usesMemberLogin = true;
+    /** Switches to the member login once the group manages the password. */
+    void follow(Group group) {
+        usesMemberLogin = group.settings().sentinelsUser() != null;
     }
 
     /** Returns the member login if it is in use, or else null. */

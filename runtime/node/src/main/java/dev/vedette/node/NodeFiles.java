@@ -1,271 +1,250 @@
 package dev.vedette.node;
 
-import dev.vedette.acl.ManagedUsers;
-import dev.vedette.client.Endpoint;
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.group.GroupMode;
+import dev.vedette.controller.node.DirectoryOwner;
+import dev.vedette.controller.node.Hello;
+import dev.vedette.controller.node.StartRules;
 import dev.vedette.file.ConfigurationFile;
+import dev.vedette.file.PrivateFiles;
 import dev.vedette.net.HostNames;
 import dev.vedette.net.HostPort;
 import dev.vedette.process.system.StateFileLock;
-import dev.vedette.sentinel.config.ConfigFile;
-import dev.vedette.sentinel.config.SentinelConfig;
-import dev.vedette.sentinel.config.SentinelConfigReader;
+import dev.vedette.sentinel.SentinelControl;
+import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.Quoting;
-import dev.vedette.wire.tls.TlsSettings;
+import dev.vedette.syntax.RandomId;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Group;
+import dev.vedette.topology.MapJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** A node's generated configuration files. The node is in a group once its sentinel.conf monitors a master. All methods block. */
+/**
+ * The state in a node's directory: its owner, and the group as the node last knew it. The node is in a group once its sentinel.conf monitors
+ * a master. The methods that throw IOException block, and the others are thread-safe.
+ */
 final class NodeFiles {
+    static final String OWNER_FILE = "node.json";
 
-    private static final long DOWN_AFTER_MILLIS = 5000;
-    private static final long FAILOVER_TIMEOUT_MILLIS = 30_000;
-    private static final String ASYNCHRONOUS = "write-quorum off";
-
-    /** The server's directives that its sentinel shares. */
-    private static final List<String> SHARED = Stream.concat(
-                    Stream.of(
-                            "dir",
-                            "protected-mode",
-                            "loglevel",
-                            "bind-source-addr",
-                            "tcp-keepalive",
-                            "availability-zone",
-                            "voter-election-timeout",
-                            "tls-auto-reload-interval"),
-                    TlsSettings.DIRECTIVES.stream())
-            .toList();
-
-    /** The lines that each start replaces. The others hold the sentinel's state and the operator's settings. */
-    private static final String DERIVED = String.join("|", SHARED) + "|bind|port|tls-port|requirepass|user default"
-            + "|sentinel (resolve-hostnames|announce-\\w+|sentinel-(user|pass))";
+    final SentinelFile sentinel;
 
     private final ServerConfig server;
     private final NodeOptions options;
-    private final NodeAccess access;
-    private final Path sentinelFile;
-    private final Path groupFile;
-    private final Path settingsFile;
+    private final int serverPort;
+    private final Platform platform;
+    private final Path ownerFile;
+    private final Path formerMode;
+    private final Path formerSettings;
 
-    NodeFiles(ServerConfig server, NodeOptions options, NodeAccess access) {
+    private volatile @Nullable DirectoryOwner owner;
+    private volatile String memberId = "";
+    private volatile FormerSettings former = FormerSettings.NONE;
+    private Group stored = Group.NONE;
+
+    NodeFiles(ServerConfig server, NodeOptions options, NodeAccess access, Platform platform) {
         this.server = server;
         this.options = options;
-        this.access = access;
-        sentinelFile = server.directory().resolve("sentinel.conf");
-        groupFile = server.directory().resolve("group.conf");
-        settingsFile = server.directory().resolve("group-settings.json");
+        this.platform = platform;
+        serverPort = access.serverPort();
+        sentinel = new SentinelFile(server, options, access);
+        ownerFile = server.directory().resolve(OWNER_FILE);
+        formerMode = server.directory().resolve("group.conf");
+        formerSettings = server.directory().resolve("group-settings.json");
     }
 
     Path directory() {
         return server.directory();
     }
 
-    Path sentinelFile() {
-        return sentinelFile;
+    /** Returns null until the node has joined. */
+    @Nullable
+    DirectoryOwner owner() {
+        return owner;
     }
 
-    /** Locks the directory for this process, and creates a sentinel.conf that only its user can read. */
+    String memberId() {
+        return memberId;
+    }
+
+    /** Returns the group as the directory had it when it was read. */
+    Group stored() {
+        return stored;
+    }
+
+    /** Locks the directory for this process, and reads it. */
     void open() throws IOException {
-        if (!StateFileLock.acquire(sentinelFile)) {
+        if (!StateFileLock.acquire(sentinel.path)) {
             throw new IOException("Another node is using " + server.directory() + ". Give each node its own dir.");
         }
-        createPrivate(sentinelFile);
-        for (String owner : stored("announce-ip")) {
-            if (!owner.equals(options.peers().self()) && options.peers().hosts().contains(owner)) {
-                throw new IOException(server.directory() + " has the files of " + owner
-                        + (HostNames.SHARED.isKnown(owner)
-                                ? ", with its sentinel's ID and votes. Check --bind and --dir, or start with an empty directory."
-                                : ", but that name does not resolve. Keep the directory. Check the name server, or add the"
-                                        + " group's names to /etc/hosts, and start again."));
-            }
+        read();
+    }
+
+    void read() throws IOException {
+        if (!Files.exists(sentinel.path)) {
+            PrivateFiles.createFile(sentinel.path);
         }
-        Path map = server.resolve("quorum-" + access.serverPort() + ".json");
-        if (Files.exists(map) && !hasJoined()) {
-            throw new IOException(map
+        SentinelSettings state = sentinel.read();
+        SentinelSettings.Master master = masterOf(state);
+        // A directory that has not joined may be a template for many hosts.
+        memberId = master == null || state.myId() == null ? RandomId.next() : state.myId();
+        owner = null;
+        stored = Group.NONE;
+        Path quorumState = server.resolve("quorum-" + serverPort + ".json");
+        if (master != null) {
+            readMember(state, master);
+        } else if (Files.exists(quorumState)) {
+            throw new IOException(quorumState
                     + " belongs to a quorum group whose sentinel's files are missing. To keep that group, move this host's"
                     + " sentinel.conf and Raft directory beside it. To found a new group with the data, delete it.");
         }
     }
 
-    static void createPrivate(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
-    }
-
-    boolean hasJoined() throws IOException {
-        List<String> names = stored("monitor");
+    private SentinelSettings.@Nullable Master masterOf(SentinelSettings state) throws IOException {
+        List<String> names =
+                state.masters().stream().map(SentinelSettings.Master::name).toList();
         if (!names.isEmpty() && !names.contains(options.masterName())) {
             throw new IOException(
-                    sentinelFile + " monitors " + String.join(", ", names) + ". Pass that as --master-name.");
+                    sentinel.path + " monitors " + String.join(", ", names) + ". Pass that as --master-name.");
         }
-        return !names.isEmpty();
+        return names.isEmpty() ? null : state.masters().get(names.indexOf(options.masterName()));
     }
 
-    /** Returns the first argument of each line with this option. */
-    private List<String> stored(String option) throws IOException {
-        return Pattern.compile("(?im)^\\s*sentinel\\s+" + option + "\\s+\"?([^\\s\"]+)")
-                .matcher(new ConfigFile(sentinelFile).read())
-                .results()
-                .map(line -> line.group(1))
-                .toList();
+    private void readMember(SentinelSettings state, SentinelSettings.Master master) throws IOException {
+        ClusterMap map = storedMap();
+        owner = read(ownerFile, json -> MapJson.read(json, DirectoryOwner.class));
+        if (owner == null) {
+            boolean asynchronous =
+                    Files.exists(formerMode) && Files.readAllLines(formerMode).contains("write-quorum off");
+            String host = state.announceIp().isEmpty() ? options.peers().self() : Peers.normalize(state.announceIp());
+            owner = new DirectoryOwner(
+                    "",
+                    host,
+                    options.peers().hosts(),
+                    asynchronous ? Map.of(Group.WRITE_QUORUM, "off") : Map.of(),
+                    false,
+                    false);
+        }
+        Group adopted = map == null ? null : map.group();
+        former = adopted != null
+                ? FormerSettings.NONE
+                : Objects.requireNonNullElse(read(formerSettings, FormerSettings::parse), FormerSettings.NONE);
+        Map<String, String> sentinels = new HashMap<>();
+        master.knownSentinels()
+                .forEach(known -> sentinels.put(known.runId(), known.address().toString()));
+        stored = adopted != null ? adopted : provisional(map, sentinels);
     }
 
-    /** Returns the sentinel's run ID, or an empty string before its first start. */
-    String sentinelId() throws IOException {
-        return stored("myid").stream().findFirst().orElse("");
+    private @Nullable ClusterMap storedMap() {
+        return GroupMode.storedMap(
+                platform, SentinelControl.mapFile(directory(), options.sentinelPort(), options.masterName()));
     }
 
-    /** Returns the other sentinels of the group, by run ID. */
-    Map<String, HostPort> knownSentinels() throws IOException {
-        String words = new ConfigFile(sentinelFile).read().replace("\"", "");
-        return Pattern.compile("(?im)^sentinel known-sentinel " + Pattern.quote(options.masterName())
-                        + " (\\S+) (\\d{1,5}) (\\w+)")
-                .matcher(words)
-                .results()
-                .collect(Collectors.toMap(
-                        line -> line.group(3),
-                        line -> new HostPort(line.group(1), Integer.parseInt(line.group(2))),
-                        (first, _) -> first));
-    }
-
-    GroupSettings readSettings() throws IOException {
-        String json = Files.exists(settingsFile) ? ByteText.of(new ConfigurationFile(settingsFile).read()) : "";
+    private static <T> @Nullable T read(Path file, Function<String, T> parse) throws IOException {
+        String json = Files.exists(file) ? ByteText.of(new ConfigurationFile(file).read()) : "";
         try {
-            return json.isEmpty() ? GroupSettings.NONE : GroupSettings.parse(json);
+            return json.isEmpty() ? null : parse.apply(json);
         } catch (IllegalArgumentException damaged) {
             throw new IOException(
-                    settingsFile + " is damaged (" + damaged.getMessage()
-                            + "). Delete it, and the node gets the settings from its group.",
+                    file + " is damaged (" + damaged.getMessage()
+                            + "). Delete it, and the node gets its contents from the group.",
                     damaged);
         }
     }
 
-    void writeSettings(GroupSettings settings) throws IOException {
-        createPrivate(settingsFile);
-        write(settingsFile, List.of(settings.toJson()));
+    /** Returns the group for as long as the map has none. Its members are the known sentinels that have the nodes' port. */
+    Group provisional(@Nullable ClusterMap map, Map<String, String> sentinels) {
+        Map<String, Group.Member> members = new HashMap<>();
+        sentinels.forEach((id, text) -> {
+            HostPort address = HostPort.parse(text);
+            String host = Peers.normalize(address.host());
+            boolean witness = id.equals(memberId)
+                    ? options.witness()
+                    : map == null || options.member(host, false, serverPort).serverIn(map) == null;
+            if (address.port() == options.sentinelPort()) {
+                members.put(id, options.member(host, witness, serverPort));
+            }
+        });
+        DirectoryOwner current = Objects.requireNonNull(owner);
+        Group base = current.groupId().isEmpty() ? Group.NONE : Group.founded(current.groupId(), current.durability());
+        return former.with(map).toGroup(base.withMembers(members), host -> options.member(host, false, serverPort));
     }
 
-    /** Records the group's mode. */
-    void writeMode(boolean writeQuorum) throws IOException {
-        write(
-                groupFile,
-                List.of(
-                        "# The group's default, written by vedette node.",
-                        writeQuorum ? "write-quorum majority" : ASYNCHRONOUS));
+    boolean isRemoved() {
+        DirectoryOwner current = owner;
+        return current != null && (current.removed() || stored.removed().containsKey(memberId));
     }
 
-    boolean groupHasWriteQuorum() throws IOException {
-        return !Files.exists(groupFile) || !Files.readAllLines(groupFile).contains(ASYNCHRONOUS);
+    /** Throws unless the directory is this node's. Then records its owner, and deletes the files that the map has replaced. */
+    void claim(Hello.Configuration node) throws IOException {
+        DirectoryOwner current = owner;
+        if (current == null) {
+            return;
+        }
+        String host = current.host();
+        String refusal = current.refusal(node, stored);
+        if (refusal != null && options.peers().hosts().contains(host) && !HostNames.SHARED.isKnown(host)) {
+            refusal = "has the files of " + host
+                    + ", but that name does not resolve. Keep the directory. Check the name server, or add the"
+                    + " group's names to /etc/hosts, and start again.";
+        }
+        if (refusal != null || isRemoved()) {
+            throw new IOException(refusal == null ? DirectoryOwner.REMOVED : directory() + " " + refusal);
+        }
+        if (!Files.exists(ownerFile) || needsRecord(stored)) {
+            record(stored);
+        }
+        ClusterMap map = storedMap();
+        if (map != null && map.group() != null) {
+            deleteFormerFiles();
+        }
+    }
+
+    private void deleteFormerFiles() throws IOException {
+        Files.deleteIfExists(formerMode);
+        Files.deleteIfExists(formerSettings);
     }
 
     /** Joins durably. The sentinel must be stopped. */
-    void join(GroupView group) throws IOException {
-        writeMode(group.writeQuorum());
-        List<String> lines =
-                new ArrayList<>(List.of(new ConfigFile(sentinelFile).read().strip()));
-        lines.add(ofMaster("monitor", group.master().host(), group.master().port(), group.quorum()));
-        lines.add(ofMaster("down-after-milliseconds", DOWN_AFTER_MILLIS));
-        lines.add(ofMaster("failover-timeout", FAILOVER_TIMEOUT_MILLIS));
-        lines.add(ofMaster("config-epoch", group.epoch()));
-        group.replicas().forEach(replica -> lines.add(ofMaster("known-replica", replica.host(), replica.port())));
-        group.sentinels().forEach((id, sentinel) -> {
-            if (!sentinel.equals(Endpoint.of(options.peers().self(), options.sentinelPort()))) {
-                lines.add(ofMaster("known-sentinel", sentinel.host(), sentinel.port(), id));
-            }
-        });
-        write(sentinelFile, lines);
-    }
-
-    /** Renews the derived lines, and returns the result together with the passwords. The sentinel must be stopped. */
-    SentinelConfig configureSentinel() throws IOException {
-        String login = "sentinel auth-(user|pass) " + Pattern.quote(options.masterName());
-        String kept =
-                new ConfigFile(sentinelFile).read().replaceAll("(?dim)^(" + DERIVED + "|" + login + ") .*\n?", "");
-        List<String> lines = new ArrayList<>();
-        for (String name : SHARED) {
-            String value = String.valueOf(server.show(name));
-            if (!value.isEmpty()) {
-                lines.add(line(name, value));
-            }
+    void join(StartRules.Join join) throws IOException {
+        String groupId = join.view().group().id();
+        ClusterMap map = storedMap();
+        if (map != null && !map.mayBelongTo(groupId)) {
+            throw new IOException(directory() + " has the voter's files of another group. Delete quorum-"
+                    + options.sentinelPort() + " in it.");
         }
-        boolean tls = access.encryption() != null;
-        boolean knowsNames =
-                knownSentinels().values().stream().map(HostPort::host).anyMatch(Peers::isName);
-        String names = options.peers().hasNames() || knowsNames ? "yes" : "no";
-        lines.add(line("bind", server.bindAddresses().toArray()));
-        lines.add(line("port", tls ? 0 : options.sentinelPort()));
-        lines.add(line("tls-port", tls ? options.sentinelPort() : 0));
-        lines.add(line("sentinel announce-ip", options.peers().self()));
-        lines.add(line("sentinel resolve-hostnames", names));
-        lines.add(line("sentinel announce-hostnames", names));
-        Optional.ofNullable(access.configuredLogin().password())
-                .ifPresent(text -> lines.add(line("requirepass", text)));
-        if (access.activeMemberLogin() != null) {
-            lines.add(line("sentinel sentinel-user", ManagedUsers.MEMBER));
-            lines.add(line("sentinel sentinel-pass", access.memberPasswords().getFirst()));
-        }
-        if (hasJoined()) {
-            Optional.ofNullable(access.serverLogin().password())
-                    .ifPresent(text -> lines.add(ofMaster("auth-pass", text)));
-            Optional.ofNullable(access.serverLogin().user()).ifPresent(user -> lines.add(ofMaster("auth-user", user)));
-            Optional.ofNullable(options.downAfterMillis())
-                    .ifPresent(millis -> lines.add(ofMaster("down-after-milliseconds", millis)));
-        }
-        List<String> passwords =
-                lines.stream().filter(passwordLine().asPredicate()).toList();
-        lines.removeAll(passwords);
-        lines.addFirst(kept.strip());
-        write(sentinelFile, lines);
-        return SentinelConfigReader.load(sentinelFile, String.join("\n", passwords), server.directory())
-                .withholding(passwordOptions());
+        deleteFormerFiles();
+        DirectoryOwner joined = new DirectoryOwner(
+                groupId, options.peers().self(), options.peers().hosts(), join.durability(), join.founded(), false);
+        write(joined);
+        sentinel.join(join.view(), memberId);
+        owner = joined;
     }
 
-    /** Returns the starts of the lines that hold passwords. The sentinel gets them at each start, and never stores them. */
-    private List<String> passwordOptions() {
-        return List.of(
-                "requirepass",
-                "tls-key-file-pass",
-                "tls-client-key-file-pass",
-                "sentinel sentinel-pass",
-                "sentinel auth-pass " + options.masterName());
+    boolean needsRecord(Group group) {
+        DirectoryOwner current = owner;
+        return current != null
+                && !current.equals(current.updated(options.peers().hosts(), group, memberId));
     }
 
-    private Pattern passwordLine() {
-        return Pattern.compile(
-                passwordOptions().stream().map(Pattern::quote).collect(Collectors.joining("|", "(?dim)^(", ") .*\n?")));
+    /** Records the group's ID and this node's removal, and returns the owner. */
+    synchronized DirectoryOwner record(Group group) throws IOException {
+        DirectoryOwner updated =
+                Objects.requireNonNull(owner).updated(options.peers().hosts(), group, memberId);
+        write(updated);
+        owner = updated;
+        return updated;
     }
 
-    /** Deletes any passwords from the sentinel.conf of a removed node, which no start renews. */
-    void deletePasswords(Path file) throws IOException {
-        String text = new ConfigFile(file).read();
-        String rest = passwordLine().matcher(text).replaceAll("");
-        if (!rest.equals(text)) {
-            write(file, List.of(rest.strip()));
-        }
-    }
-
-    private String ofMaster(String option, Object... values) {
-        return line("sentinel " + option + " " + options.masterName(), values);
-    }
-
-    private static String line(String start, Object... values) {
-        return Stream.of(values)
-                .map(value -> Quoting.word(value.toString()))
-                .collect(Collectors.joining(" ", start + " ", ""));
-    }
-
-    private static void write(Path file, List<String> lines) throws IOException {
-        new ConfigurationFile(file).write(ByteText.bytes(String.join("\n", lines) + "\n"));
+    private void write(DirectoryOwner value) throws IOException {
+        platform.disk().replace(ownerFile, MapJson.write(value) + "\n");
     }
 }

@@ -1,7 +1,7 @@
 package dev.vedette.node;
 
-import dev.vedette.client.Endpoint;
-import java.util.List;
+import dev.vedette.topology.Group;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param masterPort 0 for none
  * @param downAfterMillis null to keep the sentinel's stored value
  * @param instanceId identifies this instance of the host, or null
+ * @param flagged the directives on the command line
  */
 public record NodeOptions(
         Peers peers,
@@ -19,11 +20,11 @@ public record NodeOptions(
         int masterPort,
         long masterWaitMillis,
         @Nullable Long downAfterMillis,
-        @Nullable String instanceId) {
+        @Nullable String instanceId,
+        Set<String> flagged) {
 
-    List<Endpoint> sentinels(List<String> hosts) {
-        return hosts.stream()
-                .<Endpoint>map(host -> Endpoint.of(host, sentinelPort))
-                .toList();
+    /** Returns the addresses of the node on a host. All nodes use the same ports. */
+    Group.Member member(String host, boolean isWitness, int serverPort) {
+        return new Group.Member(host + ":" + sentinelPort, isWitness ? null : host + ":" + serverPort);
     }
 }

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
 
-    /** The settings belong to the group, and a .conf file may be the operator's. */
+    /** The owner's file records the removal until the move has finished, and a .conf file may be the operator's. */
     private static final Pattern STAYS =
-            Pattern.compile("removed-.*|lost\\+found|instance-id|group-settings\\.json|.*\\.(conf|lock)");
+            Pattern.compile("removed-.*|lost\\+found|instance-id|node\\.json|.*\\.(conf|lock)");
 
     /** Records that this instance is a member. */
     void recordInstance() throws IOException {
@@ -36,13 +36,12 @@ record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
     /** Moves the files of an earlier, removed instance to a subdirectory, and returns that. Returns null if nothing was moved. */
     @Nullable
     Path setAside() throws IOException {
-        String sentinelId = files.sentinelId();
-        if (instanceId == null
-                || isRecorded(instanceId)
-                || !files.readSettings().removals().containsKey(sentinelId)) {
+        String sentinelId = files.memberId();
+        if (instanceId == null || isRecorded(instanceId) || !files.isRemoved()) {
             return null;
         }
-        Path target = PrivateFiles.createDirectories(files.sentinelFile().resolveSibling("removed-" + sentinelId));
+        files.record(files.stored());
+        Path target = PrivateFiles.createDirectories(files.sentinel.path.resolveSibling("removed-" + sentinelId));
         try (Stream<Path> entries = Files.list(files.directory())) {
             for (Path entry : entries.toList()) {
                 if (!STAYS.matcher(entry.getFileName().toString()).matches()) {
@@ -53,9 +52,8 @@ record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
         Fsync.path(target);
         Fsync.path(files.directory());
         // Last, so that the next start finishes an interrupted move.
-        AtomicFile.publish(
-                files.sentinelFile(), target.resolve(files.sentinelFile().getFileName()));
-        PrivateFiles.createFile(files.sentinelFile());
+        AtomicFile.publish(files.sentinel.path, target.resolve(files.sentinel.path.getFileName()));
+        files.read();
         return target;
     }
 
@@ -63,9 +61,9 @@ record RemovedFiles(NodeFiles files, @Nullable String instanceId) {
     void deletePasswords() throws IOException {
         try (DirectoryStream<Path> removed = Files.newDirectoryStream(files.directory(), "removed-*")) {
             for (Path directory : removed) {
-                Path file = directory.resolve(files.sentinelFile().getFileName());
+                Path file = directory.resolve(files.sentinel.path.getFileName());
                 if (Files.isWritable(file)) {
-                    files.deletePasswords(file);
+                    files.sentinel.deletePasswords(file);
                 }
             }
         }

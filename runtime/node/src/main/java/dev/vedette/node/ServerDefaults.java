@@ -2,16 +2,11 @@ package dev.vedette.node;
 
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.topology.WriteQuorum;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 
 /** Adapts a server's configuration to its place in a node. */
 final class ServerDefaults {
-
-    private static final Map<String, String> DEFAULTS =
-            Map.of("appendonly", "yes", "appendfsync", "always", "replica-refuse-empty-master", "yes");
 
     private ServerDefaults() {}
 
@@ -21,7 +16,7 @@ final class ServerDefaults {
      * @param memberPasswords one for each cluster secret, the current one first
      */
     static void apply(ServerConfig config, Peers peers, List<String> memberPasswords) throws IOException {
-        DEFAULTS.forEach(config::changeDefault);
+        config.changeDefault("replica-refuse-empty-master", "yes");
         config.enforceRequirepass();
         config.checkHostNames(peers.self());
         // No failover is possible until a replica has synced, and an emptied master does not start.
@@ -73,24 +68,5 @@ final class ServerDefaults {
                     "Without a cluster secret, anyone who can reach this node's event bus could read its messages and vote."
                             + " Create one with 'openssl rand -base64 32', and give it to all nodes with --cluster-secret-file.");
         }
-    }
-
-    static void setWriteQuorum(ServerConfig config, boolean ofGroup) {
-        config.changeDefault("write-quorum", ofGroup ? "majority" : "off");
-    }
-
-    static boolean hasWriteQuorum(ServerConfig config) {
-        return WriteQuorum.parse(config.getString("write-quorum")).enabled();
-    }
-
-    /** Describes which acknowledged writes the group can lose. */
-    static String guarantee(ServerConfig config) {
-        if (!hasWriteQuorum(config)) {
-            return "The servers replicate asynchronously. A failover can lose acknowledged writes: those that the replica has not received,"
-                    + " and those that an isolated master accepts. Quorum mode prevents that, and needs three hosts with data.";
-        }
-        return config.getBool("appendonly") && config.getString("appendfsync").equals("always")
-                ? "Quorum mode is on, and each write is fsynced before it is acknowledged."
-                : "Quorum mode is on. Without appendonly yes and appendfsync always, a crash of all hosts can lose writes, and needs an operator.";
     }
 }

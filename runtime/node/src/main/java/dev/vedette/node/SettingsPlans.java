@@ -2,23 +2,36 @@ package dev.vedette.node;
 
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.ManagedUsers;
+import dev.vedette.controller.group.GroupMap;
+import dev.vedette.controller.group.MemberStatus;
+import dev.vedette.controller.group.PeerStatus;
+import dev.vedette.controller.node.GroupChanges.Plan;
+import dev.vedette.controller.node.GroupChanges.Proposal;
+import dev.vedette.controller.node.Refusal;
+import dev.vedette.info.InfoFields;
 import dev.vedette.store.StoreVerticle;
+import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.topology.FeatureLevel;
+import dev.vedette.topology.Group;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.WriteQuorum;
 import io.vertx.core.Future;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Works out the entries for a change of a user or a directive, and tries them on this node's server. */
-record SettingsPlans(StoreVerticle server, NodeAccess access) {
-
+/** Works out the edit for a change of a user or a directive. This node's server checks it, but nothing is applied. */
+record SettingsPlans(StoreVerticle server, NodeParts parts, NodeAccess access) {
     /** Applies rules as ACL SETUSER does. A user that the group does not have yet starts from its rules on this server. */
-    GroupChanges.Plan setUser(String name, List<String> rules) {
+    Plan setUser(String name, List<String> rules) {
         return changeUser(name, _ -> rules);
     }
 
-    GroupChanges.Plan addPassword(String name, String hash) {
+    Plan addPassword(String name, String hash) {
         return changeUser(name, current -> {
             requireUser(name, current);
             // The newest password comes last, even if the user already has it.
@@ -28,7 +41,7 @@ record SettingsPlans(StoreVerticle server, NodeAccess access) {
         });
     }
 
-    GroupChanges.Plan retirePasswords(String name) {
+    Plan retirePasswords(String name) {
         return changeUser(name, current -> {
             requireUser(name, current);
             List<String> passwords = UserRules.passwords(current);
@@ -39,15 +52,15 @@ record SettingsPlans(StoreVerticle server, NodeAccess access) {
         });
     }
 
-    GroupChanges.Plan deleteUser(String name) {
-        return survey -> server.withUsers(acl -> {
+    Plan deleteUser(String name) {
+        return image -> parts.onLoop(server.withUsers(acl -> {
             if (name.equals(Acl.DEFAULT)) {
                 throw new Refusal("The default user cannot be deleted. Disable it with the rule 'off'.");
-            } else if (!survey.settings().users().containsKey(name)) {
+            } else if (!image.group().settings().users().containsKey(name)) {
                 requireUser(name, acl.describe(name));
             }
-            return entries(name, "", survey);
-        });
+            return editUser(image, name, acl.describe(name), "");
+        }));
     }
 
     private static void requireUser(String name, String rules) {
@@ -56,75 +69,144 @@ record SettingsPlans(StoreVerticle server, NodeAccess access) {
         }
     }
 
-    private GroupChanges.Plan changeUser(String name, Function<String, List<String>> rulesFor) {
-        return survey -> server.withUsers(acl -> {
+    private Plan changeUser(String name, Function<String, List<String>> rulesFor) {
+        return image -> parts.onLoop(server.withUsers(acl -> {
             if (name.isEmpty() || ByteText.hasBlankOrZero(name) || name.equals(ManagedUsers.MEMBER)) {
                 throw new Refusal("'" + name + "' is not a valid user name.");
             }
-            String current = survey.settings().users().getOrDefault(name, acl.describe(name));
-            String next;
+            String current = image.group().settings().users().getOrDefault(name, acl.describe(name));
             try {
-                next = acl.preview(name, current, rulesFor.apply(current));
+                return editUser(image, name, current, acl.preview(name, current, rulesFor.apply(current)));
             } catch (IllegalArgumentException invalid) {
                 throw new Refusal(String.valueOf(invalid.getMessage()));
             }
-            if (name.equals(Acl.DEFAULT) && UserRules.needsNoPassword(next) && !UserRules.needsNoPassword(current)) {
-                throw new Refusal(
-                        "Without a password for the default user, protected mode would refuse the other nodes.");
-            }
-            return entries(name, next, survey);
-        });
+        }));
     }
 
-    /** The group stores only hashes, so the nodes must stop using a password that it manages. */
-    private Map<String, String> entries(String name, String rules, GroupChanges.Survey survey) {
-        Map<String, String> entries = new HashMap<>(Map.of(GroupSettings.USER + name, rules));
-        if (access.dependsOn(name) && survey.settings().sentinelsUser() == null) {
-            requireCommonSecret(name, survey.reports());
-            entries.put(GroupSettings.MEMBER_LOGIN, access.configuredUser());
+    /** @param local the user's rules on this server, which apply unless the group has the user */
+    private Proposal editUser(GroupMap.Image image, String name, String local, String rules) {
+        Group.Settings settings = image.group().settings();
+        String before = settings.users().getOrDefault(name, local);
+        if (name.equals(Acl.DEFAULT) && UserRules.needsNoPassword(rules) && !UserRules.needsNoPassword(before)) {
+            throw new Refusal("Without a password for the default user, protected mode would refuse the other nodes.");
         }
-        requireAdministrator(survey.settings().with(entries));
-        return entries;
+        Group.Edit edit =
+                new Group.Edit(image.group().revision() + 1, System.currentTimeMillis(), true, name, before, rules);
+        String sentinelsUser = settings.sentinelsUser();
+        // The group stores only hashes, so the nodes must stop using a password that it manages.
+        if (access.dependsOn(name) && sentinelsUser == null) {
+            requireCommonSecret(name, image.statuses());
+            sentinelsUser = access.configuredUser();
+        }
+        requireAdministrator(settings.with(edit).users(), sentinelsUser);
+        return rules.equals(settings.users().get(name))
+                ? new Proposal(null, "The group already has these rules.")
+                : new Proposal(
+                        new MapChange.EditSettings(edit, sentinelsUser),
+                        "Would " + describe(edit) + (rules.isEmpty() ? "." : ": " + rules));
     }
 
-    private void requireCommonSecret(String name, List<PeerReport> reports) {
+    private void requireCommonSecret(String name, List<PeerStatus> statuses) {
         String cause = "The nodes log in to each other as '" + name + "', and would switch to their cluster secret. ";
         if (access.memberPasswords().isEmpty()) {
             throw new Refusal(cause + "Restart them with --cluster-secret-file first.");
         }
-        for (PeerReport report : reports) {
-            PeerReport.Shared shared = report.shared();
-            if (shared == null) {
-                throw new Refusal(cause + report.host() + " is not a node, and would refuse that. Remove it first.");
-            } else if (!shared.secretIds().equals(access.secretIds())) {
-                throw new Refusal(
-                        cause + report.host() + " has another --cluster-secret-file. Restart it with the same first.");
+        for (PeerStatus status : statuses) {
+            MemberStatus node = status.member();
+            if (node == null && status.featureLevel() >= FeatureLevel.GROUP) {
+                throw new Refusal(cause + status.address() + " is not a node, and would refuse that. Remove it first.");
+            } else if (node != null && !node.secretIds().equals(access.secretIds())) {
+                throw new Refusal(cause + node.member().host()
+                        + " has another --cluster-secret-file. Restart it with the same first.");
             }
         }
     }
 
-    private static void requireAdministrator(GroupSettings next) {
-        String sentinelsUser = next.sentinelsUser();
+    private static void requireAdministrator(Map<String, String> users, @Nullable String sentinelsUser) {
         if (sentinelsUser != null
-                && next.users().containsKey(sentinelsUser)
-                && next.users().entrySet().stream()
+                && users.containsKey(sentinelsUser)
+                && users.entrySet().stream()
                         .noneMatch(user -> UserRules.administersGroup(user.getKey(), user.getValue(), sentinelsUser))) {
             throw new Refusal(
                     "No user could change the group afterwards. Create one with a password and '+@all' first.");
         }
     }
 
-    /** A value that no server accepts must not reach the group, because each start applies it. */
-    GroupChanges.Plan setDirective(String given, String value) {
+    /** @param value null to unset it */
+    Plan setDirective(String given, @Nullable String value) {
         String name = GroupDirectives.check(given);
-        return _ -> SettingsKeeper.setConfig(server, List.of(name, value))
-                .recover(refused -> Future.failedFuture(
-                        new Refusal(String.valueOf(refused.getMessage()).replaceFirst("^ERR ", ""))))
-                .map(Map.of(GroupSettings.DIRECTIVE + name, "=" + value));
+        return image -> parts.onLoop(server.withConfig((config, _) -> config.group()
+                        .preview(parts.directives(image.group(), image.group().settings())))
+                .compose(current ->
+                        server.info().map(info -> editDirective(image, name, value, current, InfoFields.parse(info))))
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof IllegalArgumentException
+                                ? new Refusal(failure.getMessage() + ".")
+                                : failure)));
     }
 
-    GroupChanges.Plan unsetDirective(String given) {
-        String name = GroupDirectives.check(given);
-        return _ -> Future.succeededFuture(Map.of(GroupSettings.DIRECTIVE + name, ""));
+    /** @param current a copy of the server's configuration */
+    private Proposal editDirective(
+            GroupMap.Image image, String name, @Nullable String value, ServerConfig current, InfoFields info) {
+        Group group = image.group();
+        boolean quorum = name.equals(Group.WRITE_QUORUM);
+        String after = quorum
+                ? WriteQuorum.parse(value != null ? value : group.durability().getOrDefault(name, "majority"))
+                        .toString()
+                : value;
+        Group.Edit edit = new Group.Edit(
+                group.revision() + 1, System.currentTimeMillis(), false, name, valueOf(image, name), after);
+        Map<String, String> directives =
+                parts.directives(group, group.settings().with(edit));
+        if (quorum) {
+            directives.put(name, after);
+        }
+        ServerConfig next = current.group().preview(directives);
+        if (value != null || quorum) {
+            GroupDirectives.checkValue(name, next, info, group);
+        }
+        String effect = "Would change " + name + " from " + Quoting.word(String.valueOf(current.show(name))) + " to "
+                + Quoting.word(String.valueOf(next.show(name))) + "." + GroupDirectives.checkMemory(name, next, info);
+        if (!Durability.guarantee(next).equals(Durability.guarantee(current))) {
+            effect += " " + Durability.guarantee(next);
+        }
+        return Objects.equals(edit.before(), after)
+                ? new Proposal(null, "The group already has that value.")
+                : new Proposal(new MapChange.EditSettings(edit, null), effect);
+    }
+
+    private static @Nullable String valueOf(GroupMap.Image image, String directive) {
+        return directive.equals(Group.WRITE_QUORUM)
+                ? Objects.toString(image.view().writeQuorum(), null)
+                : image.group().settings().directives().get(directive);
+    }
+
+    /** Restores the value that an edit has replaced, with the checks of any other change. */
+    Plan undo(String revision) {
+        return image -> {
+            Group.Edit edit = image.group().history().stream()
+                    .filter(each -> Long.toString(each.revision()).equals(revision))
+                    .findAny()
+                    .orElseThrow(() -> new Refusal("'vedette group history' has no change " + revision + "."));
+            String now =
+                    edit.ofUser() ? image.group().settings().users().get(edit.name()) : valueOf(image, edit.name());
+            if (!Objects.equals(now, edit.after()) && !Objects.equals(now, edit.before())) {
+                throw new Refusal(edit.name() + " has changed again since. Undo the later change first.");
+            }
+            return edit.ofUser()
+                    ? Future.succeededFuture(editUser(image, edit.name(), "", Objects.requireNonNull(edit.before())))
+                    : setDirective(edit.name(), edit.before()).of(image);
+        };
+    }
+
+    /** Returns an edit as the command that has made it, without any password hash. */
+    static String describe(Group.Edit edit) {
+        String after = edit.after();
+        if (edit.ofUser()) {
+            return ("".equals(after) ? "delete-user " : "set-user ") + edit.name();
+        }
+        String before = edit.before();
+        return (after == null ? "unset " + edit.name() : "set " + edit.name() + " " + Quoting.word(after))
+                + (before == null ? "" : " (was " + Quoting.word(before) + ")");
     }
 }

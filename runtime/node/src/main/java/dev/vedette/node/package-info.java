@@ -1,5 +1,5 @@
 /**
- * Assembles one host of a replication group for {@code vedette node}, chooses the group's first master, and manages its members, users and settings.
+ * Assembles one host of a replication group for {@code vedette node}, and applies the group's map to its parts. The decisions are in {@code controller.node}.
  *
  * <p>Input: a server's configuration and the list of peers. Output: a running server, sentinel and forwarder. The start blocks the
  * main thread. Afterwards, the classes run on the sentinel's event loop or are thread-safe.

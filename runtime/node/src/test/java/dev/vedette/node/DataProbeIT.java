@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.controller.node.DataSummary;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -36,7 +37,7 @@ class DataProbeIT {
         ServerConfig config = ServerConfig.of(directory, lines);
         config.changeDefault("appendonly", "yes");
         assertTrue(DataProbe.hasFiles(config));
-        return DataProbe.read(config);
+        return DataProbe.read(config, config.isGiven("appendonly"));
     }
 
     @Test

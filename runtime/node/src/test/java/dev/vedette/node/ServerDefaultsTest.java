@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.vedette.controller.node.DirectoryOwner;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.topology.Group;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +23,9 @@ class ServerDefaultsTest {
 
     @TempDir
     Path directory;
+
+    private Set<String> flagged = Set.of();
+    private Durability durability = new Durability(Map.of(), Map.of(), Set.of());
 
     private ServerConfig start(String... lines) throws Exception {
         Files.write(directory.resolve("redis.conf"), List.of(lines));
@@ -27,18 +35,58 @@ class ServerDefaultsTest {
     private ServerConfig restart() throws Exception {
         ServerConfig config = ServerConfig.parse(Path.of("redis.conf"), "", directory, false);
         Peers peers = Peers.of(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), List.of("10.0.0.2"));
+        durability = Durability.of(config, flagged);
         ServerDefaults.apply(config, peers, List.of("derived"));
-        ServerDefaults.setWriteQuorum(config, true);
         return config;
     }
 
     @Test
-    void theDefaultsAreSafeAndDirectivesOverrideThem() throws Exception {
-        assertTrue(ServerDefaults.guarantee(start("requirepass a")).contains("each write is fsynced"));
-        assertTrue(ServerDefaults.guarantee(start("requirepass a", "appendfsync no"))
-                .contains("can lose"));
-        assertTrue(ServerDefaults.guarantee(start("requirepass a", "write-quorum off"))
-                .contains("asynchronously"));
+    void onlyAFlagLowersANewGroupsDurability() throws Exception {
+        String[] stock = {"requirepass a", "appendonly no", "appendfsync everysec", "write-quorum off"};
+        ServerConfig config = start(stock);
+        assertEquals(List.of(), config.group().derive(durability.fixed(null, Group.NONE), false));
+        config.assign("write-quorum", "majority");
+        assertTrue(Durability.guarantee(config).contains("each write is fsynced"));
+        assertEquals(3, durability.ignored(config).size());
+
+        flagged = Set.of("appendfsync");
+        config = start(stock);
+        config.group().derive(durability.fixed(null, Group.NONE), false);
+        assertEquals(List.of("yes", "everysec"), List.of(config.show("appendonly"), config.show("appendfsync")));
+        assertTrue(Durability.guarantee(config).contains("asynchronously"));
+    }
+
+    @Test
+    void aHostOfAnEarlierReleaseKeepsItsDurability() throws Exception {
+        start("requirepass a", "appendfsync everysec");
+        DirectoryOwner former = new DirectoryOwner("", "10.0.0.2", List.of(), Map.of(), false, false);
+        assertEquals(Map.of(), durability.fixed(former, Group.NONE));
+        assertEquals("everysec", durability.inForce(former, Group.NONE).get("appendfsync"));
+    }
+
+    @Test
+    void unsettingADirectiveRestoresTheHostsOwnValue() throws Exception {
+        ServerConfig config = start("requirepass a", "maxmemory 1mb", "save 10 1");
+        Map<String, String> before = config.get(List.of("*"));
+        String limits = "client-output-buffer-limit";
+        config.group().derive(Map.of("maxmemory", "2mb", "save", "", "hz", "7", limits, "normal 1gb 0 0"), false);
+        config.group().derive(Map.of("maxmemory", "3mb", "save", "", limits, "pubsub 1gb 0 0"), false);
+        assertEquals(
+                List.of("3145728", "", "10"),
+                List.of(config.show("maxmemory"), config.show("save"), config.show("hz")));
+        assertEquals(0, config.outputLimits().normal().hardBytes());
+        assertEquals(List.of(), config.group().derive(Map.of(), false));
+        assertEquals(before, config.get(List.of("*")));
+        assertFalse(config.isGiven("hz"));
+    }
+
+    @Test
+    void aPreviewAppliesNothing() throws Exception {
+        ServerConfig config = start("requirepass a");
+        config.afterChange(() -> fail("applied"), "maxmemory");
+        assertEquals(1024, config.group().preview(Map.of("maxmemory", "1kb")).getLong("maxmemory"));
+        assertThrows(IllegalArgumentException.class, () -> config.group().preview(Map.of("maxmemory", "plenty")));
+        assertEquals(0, config.getLong("maxmemory"));
     }
 
     @Test
@@ -70,19 +118,21 @@ class ServerDefaultsTest {
 
     @Test
     void aStoredMemberPasswordIsDeletedAndDerivedAgain() throws Exception {
-        assertFalse(ConfigRewriter.hasStoredWithheld(start("masteruser vedette:member", "masterauth handwritten")));
-        ServerConfig config = start("# Generated by CONFIG REWRITE", "masteruser vedette:member", "masterauth former");
-        assertTrue(ConfigRewriter.hasStoredWithheld(config));
-        assertFalse(rewrite(config).contains("masterauth"));
+        Path file = directory.resolve("redis.conf");
+        ConfigRewriter.deleteWithheld(start("masteruser vedette:member", "masterauth handwritten"));
+        assertTrue(Files.readString(file).contains("handwritten"));
+        ConfigRewriter.deleteWithheld(
+                start("# Generated by CONFIG REWRITE", "masteruser vedette:member", "masterauth former"));
+        assertEquals(
+                "# Generated by CONFIG REWRITE\nmasteruser vedette:member",
+                Files.readString(file).strip());
         assertEquals("derived", restart().getString("masterauth"));
-        assertFalse(ConfigRewriter.hasStoredWithheld(restart()));
     }
 
     @Test
     void aRewriteKeepsTheHostsOwnValueOfAGroupsDirective() throws Exception {
         ServerConfig config = start("requirepass a", "maxmemory 1mb");
-        config.leaveToGroup("maxmemory", "2mb");
-        config.set(List.of("maxmemory", "2097152"), true, false);
+        config.group().derive(Map.of("maxmemory", "2mb"), false);
         assertTrue(rewrite(config).contains("maxmemory 1mb"));
         config.set(List.of("maxmemory", "3mb"), true, false);
         assertTrue(rewrite(config).contains("maxmemory 3mb"));
@@ -101,10 +151,9 @@ class ServerDefaultsTest {
     @Test
     void aRewriteKeepsValuesThatAreOnlyTheServersDefaults() throws Exception {
         ServerConfig config = start("requirepass a");
-        config.set(List.of("appendonly", "no", "write-quorum", "off"), true, false);
+        config.set(List.of("appendonly", "no"), true, false);
         ConfigRewriter.rewrite(config, List.of(), false);
         assertFalse(restart().getBool("appendonly"));
-        assertFalse(ServerDefaults.hasWriteQuorum(restart()));
     }
 
     @Test

@@ -154,20 +154,18 @@ final class Commands {
         return replica.node().health().down() || replica.node().link().refused();
     }
 
+    /** Does nothing while that host is connected, or a failover from it has not finished. */
     static void removeHost(StepContext t, Event.HostRemoved event) {
         Master master = t.master(event.name());
-        if (master == null) {
-            t.reply(event.requestId(), NO_SUCH_MASTER);
+        if (master == null
+                || master.failover().inProgress()
+                || master.node().address().equals(event.server())) {
             return;
         }
         Peer peer = t.state.peers().get(event.sentinel());
         Replica replica = event.server() == null ? null : master.replicas().get(event.server());
-        if (master.failover().inProgress() || master.node().address().equals(event.server())) {
-            t.reply(event.requestId(), new Outcome.Failed("The failover from that host has not finished"));
-            return;
-        } else if ((peer != null && peer.link().connected())
+        if ((peer != null && peer.link().connected())
                 || (replica != null && replica.node().link().connected())) {
-            t.reply(event.requestId(), new Outcome.Failed("That host is still running"));
             return;
         }
         master = replica == null ? master : Discovery.forget(t, master, replica);
@@ -183,7 +181,6 @@ final class Commands {
         t.put(master);
         Hellos.prunePeers(t);
         t.save();
-        t.reply(event.requestId(), OK);
     }
 
     static void failover(StepContext t, Event.FailoverRequested event) {

@@ -190,7 +190,6 @@ public sealed interface Event {
      */
     record HostRemoved(
             Moment at,
-            long requestId,
             String name,
             String sentinel,
             @Nullable Address server) implements Event {}

@@ -14,6 +14,7 @@ import dev.vedette.sentinel.decide.MonitoredServer;
 import dev.vedette.sentinel.decide.QuorumView;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Group;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import java.util.ArrayList;
@@ -93,7 +94,10 @@ final class GroupViews {
     /** Returns the address of a server in the map, or null while its host name is being resolved. */
     @Nullable
     Address locate(Endpoint endpoint) {
-        HostPort target = new HostPort(endpoint.host(), endpoint.portFor(environment.encryption() != null));
+        return locate(new HostPort(endpoint.host(), endpoint.portFor(environment.encryption() != null)));
+    }
+
+    private @Nullable Address locate(HostPort target) {
         Address known = monitored(target);
         if (known != null || HostPort.isIp(target.host())) {
             return known != null ? known : Address.of(target.host(), target.port());
@@ -138,6 +142,7 @@ final class GroupViews {
         }
         return maps.accepted() != null
                 || masterAwaitsGroup
+                || !mode.group().id().isEmpty()
                 || maps.isCurrent(hinted)
                 || controller.nodes.reports().stream().anyMatch(report -> maps.isCurrent(report.clusterId()));
     }
@@ -159,6 +164,14 @@ final class GroupViews {
                 .values()
                 .forEach(
                         server -> Optional.ofNullable(locate(server.endpoint())).ifPresent(listed::add));
+        Group group = map.group();
+        for (Group.Member member :
+                group == null ? List.<Group.Member>of() : group.members().values()) {
+            Optional.ofNullable(member.server())
+                    .map(HostPort::parse)
+                    .map(this::locate)
+                    .ifPresent(listed::add);
+        }
         Map<String, Address> byStart = new HashMap<>();
         for (Address address : monitored()) {
             NodeReport report = report(address);

@@ -24,10 +24,13 @@ import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Group;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +47,9 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     /** The INFO period for the master, through which new replicas are discovered, until all known servers are in sync. A master also announces each one. */
     private static final long DISCOVERY_MS = 500;
 
+    /** The period of the attempts to forget a removed host that is still connected. */
+    private static final long FORGET_MS = 200;
+
     final GroupMode mode;
     final GroupViews views;
 
@@ -53,6 +59,7 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     private final RespTransport transport;
     private final ConsensusMember member;
     private long discoveryDueMs = Long.MIN_VALUE;
+    private long forgetDueMs = Long.MIN_VALUE;
 
     QuorumGroup(Environment environment, Master master, Path directory, PeerChannel channel) {
         this.environment = environment;
@@ -164,6 +171,44 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     }
 
     @Override
+    public Watch watch() {
+        Master master = views.master();
+        Rules rules = environment.rules().get();
+        Map<String, String> sentinels = new HashMap<>();
+        Set<String> down = new HashSet<>();
+        sentinels.put(environment.state().get().myId(), rules.announceIp() + ":" + rules.announcePort());
+        sentinels().forEach((address, runId) -> sentinels.put(runId, address));
+        for (KnownSentinel sentinel : master.sentinels()) {
+            if (sentinel.health().down()) {
+                down.add(sentinel.runId());
+            }
+        }
+        return new Watch(
+                GroupViews.text(master.currentAddress()),
+                master.configEpoch(),
+                master.settings().quorum(),
+                views.monitored().stream().map(GroupViews::text).toList(),
+                sentinels,
+                down);
+    }
+
+    @Override
+    public void forget(String runId, Group.Member host) {
+        Master master = views.master();
+        boolean replaced = sentinels().entrySet().stream()
+                .anyMatch(other ->
+                        host.hasAddress(other.getKey()) && !other.getValue().equals(runId));
+        String server = host.server();
+        Address monitored = server == null || replaced ? null : views.monitored(HostPort.parse(server));
+        if ((master.sentinels().has(runId) || monitored != null)
+                && !host.hasAddress(view().address())
+                && loop.nowMs() >= forgetDueMs) {
+            forgetDueMs = loop.nowMs() + FORGET_MS;
+            environment.events().accept(at -> new Event.HostRemoved(at, master.name(), runId, monitored));
+        }
+    }
+
+    @Override
     public long downAfterMs() {
         return views.master().settings().downAfterMs();
     }
@@ -185,9 +230,11 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     public void groupChanged() {
         views.publish();
         ClusterMap map = mode.map();
+        // The map of a group of nodes lists each server before it starts.
         boolean complete = map != null
-                && map.onlyShard().inSync().size() == views.monitored().size()
-                && map.onlyShard().inSync().size() > 1;
+                && (map.group() != null
+                        || (map.onlyShard().inSync().size() == views.monitored().size()
+                                && map.onlyShard().inSync().size() > 1));
         if (mode.isActive() && !complete && loop.nowMs() >= discoveryDueMs) {
             discoveryDueMs = loop.nowMs() + DISCOVERY_MS;
             LinkId.ToNode link = views.master().linkTo(views.master().node().address());

@@ -2,6 +2,10 @@ package dev.vedette.sentinel.quorum;
 
 import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.controller.group.GroupCommands;
+import dev.vedette.controller.group.GroupMap;
+import dev.vedette.controller.group.GroupMode;
+import dev.vedette.controller.group.GroupPeers;
+import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.info.InfoFields;
 import dev.vedette.net.HostPort;
@@ -12,7 +16,7 @@ import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
-import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapJson;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,7 @@ public final class QuorumGroups {
     private record Bus(MemberBus bus, Context context) {}
 
     private final Environment environment;
+    private final BiConsumer<String, PeerStatus> unknownMaster;
     private final Map<String, QuorumGroup> groups = new HashMap<>();
 
     /** Completes when the groups of removed masters have released their directories. */
@@ -50,14 +56,16 @@ public final class QuorumGroups {
     private @Nullable Bus bus;
     private boolean closed;
 
-    public QuorumGroups(Environment environment) {
+    /** @param unknownMaster receives each status for a master that this sentinel does not monitor, with its name */
+    public QuorumGroups(Environment environment, BiConsumer<String, PeerStatus> unknownMaster) {
+        this.unknownMaster = unknownMaster;
         this.environment = environment;
     }
 
     /** Resumes the stored groups. Call when the state machine accepts events, before it can take any classic decision. */
     public void start() {
         for (Master master : environment.state().get().masters()) {
-            if (Files.exists(directoryOf(master.name()).resolve(QuorumGroup.FILE))) {
+            if (Files.exists(mapFile(environment.directory(), master.name()))) {
                 groupOf(master).views.publish();
             }
         }
@@ -140,6 +148,11 @@ public final class QuorumGroups {
         String name = topic.substring(topic.indexOf(':') + 1);
         Master master = environment.state().get().masters().get(name);
         if (master == null) {
+            if (topic.equals(GroupPeers.topic(name).name())) {
+                unknownMaster.accept(
+                        name,
+                        MapJson.read(body.toString(), GroupPeers.Message.class).status());
+            }
             return Future.failedFuture("No such master or topic");
         }
         QuorumGroup group = groups.get(name);
@@ -171,25 +184,17 @@ public final class QuorumGroups {
                                 || address.equals(group.views.locate(server))));
     }
 
-    /** Removes the voter and the server of a stopped host, if they are listed. */
-    public Future<String> forgetHost(Master master, HostPort sentinel, HostPort server) {
-        boolean tls = environment.encryption() != null;
-        return command(
-                master,
-                group -> group.mode.commands.forgetHost(
-                        sentinel::matches, listed -> server.matches(new HostPort(listed.host(), listed.portFor(tls)))));
+    /** See {@link GroupMode#subscribe}. */
+    public GroupMap subscribe(Master master, GroupMap.Subscriber node) {
+        QuorumGroup group = groupOf(master);
+        GroupMap map = group.mode.subscribe(node);
+        group.views.publish();
+        return map;
     }
 
-    /** Returns the definitions in the master's map, or null if it has no map. */
-    public @Nullable Map<String, String> definitions(Master master) {
-        QuorumGroup group = groups.get(master.name());
-        ClusterMap map = group == null ? null : group.mode.map();
-        return map == null ? null : map.definitions().entries();
-    }
-
-    /** See {@link GroupCommands#define}. */
-    public Future<String> define(Master master, Map<String, String> expected, Map<String, String> changed) {
-        return command(master, group -> group.mode.commands.define(expected, changed));
+    /** Returns the file with a master's maps, in the directory of a sentinel. */
+    public static Path mapFile(Path directory, String name) {
+        return directoryOf(directory, name).resolve(QuorumGroup.FILE);
     }
 
     /** Passes on the leadership of every Raft group that this sentinel leads. */
@@ -239,11 +244,12 @@ public final class QuorumGroups {
         }
         PeerChannel shared = Objects.requireNonNull(channel);
         return groups.computeIfAbsent(
-                master.name(), name -> new QuorumGroup(environment, master, directoryOf(name), shared));
+                master.name(),
+                name -> new QuorumGroup(environment, master, directoryOf(environment.directory(), name), shared));
     }
 
     /** Escapes every byte of the master's name that is unsafe in a file name, and shortens a long name. */
-    private Path directoryOf(String name) {
+    private static Path directoryOf(Path directory, String name) {
         StringBuilder safe = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
@@ -257,7 +263,7 @@ public final class QuorumGroups {
             safe.setLength(Math.min(safe.length(), MAX_DIRECTORY_NAME));
             safe.append('~').append(HexFormat.of().toHexDigits(name.hashCode()));
         }
-        return environment.directory().resolve(safe.toString());
+        return directory.resolve(safe.toString());
     }
 
     /** Stops all groups. */

@@ -2,6 +2,7 @@ package dev.vedette.sentinel.serve;
 
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.commands.ReplyValues;
+import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
@@ -27,6 +28,9 @@ public interface HostProcess {
     default @Nullable Encryption encryption() {
         return null;
     }
+
+    /** Receives the status of a sentinel that expects this one to monitor a master, although it does not. */
+    default void calledBy(String masterName, PeerStatus sender) {}
 
     /** Runs SENTINEL NODE. The future must complete on the sentinel's event loop. */
     default Future<Reply> run(List<String> arguments) {

@@ -55,16 +55,23 @@ public final class ConfigRewriter {
         file.rewrite(rewritten(old, config, accounts, forcing).getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Returns whether an earlier rewrite may have stored a value that is now {@linkplain ServerConfig#withhold withheld}. Blocks. */
-    public static boolean hasStoredWithheld(ServerConfig config) throws IOException {
+    /** Deletes the lines in which an earlier rewrite has stored a value that is now {@linkplain ServerConfig#withhold withheld}. Blocks. */
+    public static void deleteWithheld(ServerConfig config) throws IOException {
         Path path = config.file();
         if (path == null || !Files.isRegularFile(path)) {
-            return false;
+            return;
         }
-        ConfigEditor editor = new ConfigEditor(ByteText.of(new ConfigurationFile(path).read()), true);
-        return editor.isSigned()
-                && Directives.ALL.stream()
-                        .anyMatch(directive -> config.isWithheld(directive) && editor.has(directive.name()));
+        ConfigurationFile file = new ConfigurationFile(path);
+        ConfigEditor editor = new ConfigEditor(ByteText.of(file.read()), true);
+        List<String> stored = Directives.ALL.stream()
+                .filter(config::isWithheld)
+                .map(Directive::name)
+                .filter(editor::has)
+                .toList();
+        if (editor.isSigned() && !stored.isEmpty()) {
+            stored.forEach(editor::remove);
+            file.rewrite(ByteText.bytes(editor.finish()));
+        }
     }
 
     /** Returns the rewritten content for a configuration file that contains {@code oldText}. */
@@ -75,7 +82,7 @@ public final class ConfigRewriter {
         for (Directive directive : Directives.ALL) {
             if (config.isWithheld(directive)) {
                 rewriter.editor.remove(directive.name());
-            } else if (!config.isOfGroup(directive)) {
+            } else if (!config.group().provides(directive)) {
                 if (restarted != null && restarted.isIncluded(directive)) {
                     rewriter.rewriteIncluded(directive, config, restarted);
                 } else {

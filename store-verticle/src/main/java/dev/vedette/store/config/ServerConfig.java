@@ -20,7 +20,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ public final class ServerConfig {
     private final Set<Directive> given = new HashSet<>();
     private final Set<Directive> otherDefaults = new HashSet<>();
     private final Map<Directive, Predicate<String>> withheld = new HashMap<>();
-    private final Set<Map.Entry<Directive, String>> ofGroup = ConcurrentHashMap.newKeySet();
+    private final GroupLayer group = new GroupLayer(this);
     private final Path workingDirectory;
     private @Nullable Path file;
     private boolean sentinel;
@@ -146,7 +145,7 @@ public final class ServerConfig {
         copy.given.addAll(given);
         copy.otherDefaults.addAll(otherDefaults);
         copy.withheld.putAll(withheld);
-        copy.ofGroup.addAll(ofGroup);
+        copy.group.copyFrom(group);
         copy.file = file;
         copy.sentinel = sentinel;
         copy.savePointsRead = savePointsRead;
@@ -451,7 +450,7 @@ public final class ServerConfig {
     }
 
     /** Splits the value of a multi-argument directive at every single space, as Redis does. */
-    private static List<String> wordsOfSet(Directive directive, String value) {
+    static List<String> wordsOfSet(Directive directive, String value) {
         if (!directive.is(Trait.MULTI_ARG)) {
             return List.of(value);
         }
@@ -528,21 +527,18 @@ public final class ServerConfig {
         return values != null && values.test(show(directive));
     }
 
-    /**
-     * Records a value, in CONFIG SET format, that a node's group stores. While the directive has it, CONFIG REWRITE leaves the file's own lines as
-     * they are. Thread-safe.
-     */
+    /** Returns the directives that a node's group sets. */
     @ApiStatus.Internal
-    public void leaveToGroup(String name, String value) {
-        ofGroup.add(Map.entry(directive(name), value));
+    public GroupLayer group() {
+        return group;
     }
 
-    boolean isOfGroup(Directive directive) {
-        Object current = valueOf(directive);
-        return ofGroup.stream()
-                .filter(entry -> entry.getKey().equals(directive))
-                .map(entry -> directive.syntax().read(wordsOfSet(directive, entry.getValue()), current))
-                .anyMatch(new ParsedValue.Accepted(current)::equals);
+    void setGiven(Directive directive, boolean value) {
+        if (value) {
+            given.add(directive);
+        } else {
+            given.remove(directive);
+        }
     }
 
     /** Makes {@code requirepass} apply even if the ACL users would leave the default user without a password. */

@@ -33,7 +33,9 @@ import picocli.CommandLine.Parameters;
             GroupCommand.SetUser.class,
             GroupCommand.DeleteUser.class,
             GroupCommand.SetDirective.class,
-            GroupCommand.UnsetDirective.class
+            GroupCommand.UnsetDirective.class,
+            GroupCommand.History.class,
+            GroupCommand.Undo.class
         },
         header = "Changes the hosts, users and settings of a group of nodes.",
         description =
@@ -53,7 +55,7 @@ public final class GroupCommand {
     }
 
     @Command(name = "remove", description = "Removes a host. A running node hands over its roles and stops.")
-    static final class Remove extends NodeRequest {
+    static final class Remove extends NodeRequest.Change {
 
         @Parameters(paramLabel = "HOST", description = "The host, as 'vedette group show' lists it.")
         private String host = "";
@@ -65,7 +67,7 @@ public final class GroupCommand {
     }
 
     @Command(name = "add-password", description = "Adds a password. The former ones work until retire-password.")
-    static final class AddPassword extends NodeRequest {
+    static final class AddPassword extends NodeRequest.Change {
 
         @Parameters(paramLabel = "FILE", description = "File whose first line is the new password.")
         private @Nullable Path file;
@@ -82,7 +84,7 @@ public final class GroupCommand {
     }
 
     @Command(name = "retire-password", description = "Removes all passwords but the newest. Open connections stay.")
-    static final class RetirePassword extends NodeRequest {
+    static final class RetirePassword extends NodeRequest.Change {
 
         @Option(
                 names = "--for",
@@ -97,7 +99,7 @@ public final class GroupCommand {
     }
 
     @Command(name = "set-user", description = "Creates or changes a user, as ACL SETUSER does.")
-    static final class SetUser extends NodeRequest {
+    static final class SetUser extends NodeRequest.Change {
 
         @Parameters(index = "0", paramLabel = "NAME", description = "The user.")
         private String user = "";
@@ -124,7 +126,7 @@ public final class GroupCommand {
     }
 
     @Command(name = "delete-user", description = "Deletes a user, and closes its connections.")
-    static final class DeleteUser extends NodeRequest {
+    static final class DeleteUser extends NodeRequest.Change {
 
         @Parameters(paramLabel = "NAME", description = "The user.")
         private String user = "";
@@ -136,7 +138,7 @@ public final class GroupCommand {
     }
 
     @Command(name = "set", description = "Sets a directive. It overrides each host's file and command line.")
-    static final class SetDirective extends NodeRequest {
+    static final class SetDirective extends NodeRequest.Change {
 
         @Parameters(index = "0", paramLabel = "DIRECTIVE", description = "A directive of CONFIG SET.")
         private String name = "";
@@ -150,8 +152,8 @@ public final class GroupCommand {
         }
     }
 
-    @Command(name = "unset", description = "Leaves a directive to each host's configuration, from its next start.")
-    static final class UnsetDirective extends NodeRequest {
+    @Command(name = "unset", description = "Restores each host's own value of a directive.")
+    static final class UnsetDirective extends NodeRequest.Change {
 
         @Parameters(paramLabel = "DIRECTIVE", description = "A directive that the group sets.")
         private String name = "";
@@ -159,6 +161,25 @@ public final class GroupCommand {
         @Override
         List<String> request() {
             return List.of("UNSET", name);
+        }
+    }
+
+    @Command(name = "history", description = "Lists the last changes of users and directives, each with its number.")
+    static final class History extends NodeRequest {
+        @Override
+        List<String> request() {
+            return List.of("HISTORY");
+        }
+    }
+
+    @Command(name = "undo", description = "Restores the user or the value that a change has replaced.")
+    static final class Undo extends NodeRequest.Change {
+        @Parameters(paramLabel = "NUMBER", description = "The change, as 'vedette group history' lists it.")
+        private long number;
+
+        @Override
+        List<String> request() {
+            return List.of("UNDO", Long.toString(number));
         }
     }
 

@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
 abstract class NodeRequest extends Tool {
 
     private static final int SENTINEL_PORT = 26379;
+    private static final int REDIRECTS_MAX = 3;
     private static final String REDIRECT = "REDIRECT ";
     private static final String REFUSED = "REFUSED ";
 
@@ -46,6 +47,21 @@ abstract class NodeRequest extends Tool {
         }
     }
 
+    /** A subcommand that changes the group. */
+    abstract static class Change extends NodeRequest {
+        @Option(names = "--dry-run", description = "Check the change and print its effect, but change nothing.")
+        private boolean dryRun;
+
+        @Override
+        List<String> prefix() {
+            return dryRun ? List.of("SENTINEL", "NODE", "DRYRUN") : super.prefix();
+        }
+    }
+
+    List<String> prefix() {
+        return List.of("SENTINEL", "NODE");
+    }
+
     /** Returns the arguments after SENTINEL NODE. */
     abstract List<String> request() throws ToolException;
 
@@ -57,15 +73,18 @@ abstract class NodeRequest extends Tool {
     @Override
     protected int run(PrintWriter out) throws ToolException {
         Endpoint first = ConnectionOptions.parse(node, SENTINEL_PORT);
-        byte[][] command = Stream.concat(Stream.of("SENTINEL", "NODE"), request().stream())
+        byte[][] command = Stream.concat(prefix().stream(), request().stream())
                 .map(word -> ByteText.bytes(ByteText.encode(word)))
                 .toArray(byte[][]::new);
         Connector.logOnlyWarnings();
         try (Connector connector = new Connector(access)) {
             Reply reply = call(connector, first, command);
-            if (reply instanceof Reply.Error(String error)
-                    && error.startsWith(REDIRECT)
-                    && first instanceof Endpoint.Tcp tcp) {
+            for (int hops = 0;
+                    hops < REDIRECTS_MAX
+                            && reply instanceof Reply.Error(String error)
+                            && error.startsWith(REDIRECT)
+                            && first instanceof Endpoint.Tcp tcp;
+                    hops++) {
                 reply = call(connector, Endpoint.of(error.substring(REDIRECT.length()), tcp.port()), command);
             }
             if (reply instanceof Reply.Error(String error)) {

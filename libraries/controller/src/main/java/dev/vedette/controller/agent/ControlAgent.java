@@ -112,6 +112,8 @@ public final class ControlAgent {
         } else if (own == null && map.sharded() && !map.nodes().containsKey(nodeId())) {
             // A new server is still loading, and the map was sent to its predecessor at this address.
             done.accept("This node is not a member of cluster " + map.clusterId());
+        } else if (own == null && !map.mayBelongTo(store.groupId())) {
+            done.accept("This node belongs to group " + store.groupId());
         } else if (own == null && state().accepts(map)) {
             promises.putFirst(map, done);
         } else if (own == null || !state().isForeign(map)) {
@@ -402,7 +404,8 @@ public final class ControlAgent {
 
     /** Returns true if this master has no uncommitted change, and no read that waits for its confirmation. */
     public boolean isCommitted() {
-        return driver.committed() >= store.offset() && store.replies().awaitedConfirmation() == 0;
+        return (!driver.hasWriteQuorum() && driver.identifiesLinks())
+                || (driver.committed() >= store.offset() && store.replies().awaitedConfirmation() == 0);
     }
 
     /** Completes between scripts: with true once the replies that are held now have been released, or with false at the timeout. */

@@ -35,7 +35,9 @@ public final class CountedLinks {
         if (replica == null) {
             return driver.isWaitingMaster() ? "Can't SYNC while this server waits for its role" : null;
         }
-        if (!store.replies().areHeld() || !driver.state().acceptsReplica(replica.clusterId(), replica.epoch())) {
+        boolean ready =
+                driver.hasWriteQuorum() ? store.replies().areHeld() : driver.identifiesLinks() && driver.isStarted();
+        if (!ready || !driver.state().acceptsReplica(replica.clusterId(), replica.epoch())) {
             return "This server does not lead epoch " + replica.epoch() + " of cluster " + replica.clusterId();
         }
         // A link without a start id may be a displaced duplicate's.
@@ -105,7 +107,10 @@ public final class CountedLinks {
         Shard shard = driver.state().shard();
         Copy copy = copies.get(clientId);
         Node node = copy == null ? null : entry(copy.nodeId());
-        if (shard == null || copy == null || node == null || !shard.inSync().contains(copy)) {
+        if (shard == null
+                || copy == null
+                || node == null
+                || (driver.hasWriteQuorum() && !shard.inSync().contains(copy))) {
             return null;
         }
         Leader leader = new Leader(node.id(), node.startId(), copy.copyId());

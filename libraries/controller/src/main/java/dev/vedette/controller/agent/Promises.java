@@ -88,7 +88,10 @@ final class Promises {
         if (!driver.isStarted() || store.replication().isReplica()) {
             return "Only a master that has loaded its data can found a group";
         }
-        if (!first.sharded() && !store.wantedQuorum().enabled()) {
+        if (!first.mayBelongTo(store.groupId())) {
+            return "This node belongs to group " + store.groupId();
+        }
+        if (!first.sharded() && first.group() == null && !store.wantedQuorum().enabled()) {
             return "write-quorum is off on this server";
         }
         Shard shard = first.shardOf(driver.state().self().nodeId());

@@ -35,7 +35,7 @@ final class QuorumDriver {
     private QuorumState state;
     private boolean started;
 
-    /** Whether the server was started with a write quorum, and so serves no keys as a master without a map. */
+    /** Whether the server was started with a write quorum or in a group of nodes, and so serves no keys as a master without a map. */
     private boolean awaitsMap;
 
     /** Whether the server has no link that predates the map. */
@@ -66,7 +66,7 @@ final class QuorumDriver {
         copies = new CopyKeeper(platform, store, initial.self(), this::copyReplaced);
         Node listed = initial.entry();
         storedStartId = listed == null ? "" : listed.startId();
-        awaitsMap = store.wantedQuorum().enabled();
+        awaitsMap = needsMap();
         copies.check(initial);
         followMode();
     }
@@ -85,6 +85,16 @@ final class QuorumDriver {
     boolean hasWriteQuorum() {
         ClusterMap map = state.map();
         return map != null && map.writeQuorum().enabled();
+    }
+
+    /** Returns true if a replica's link names its copy and its epoch. A cluster without a write quorum uses plain links. */
+    boolean identifiesLinks() {
+        ClusterMap map = map();
+        return map != null && RoleSwitch.identifiesLinks(map);
+    }
+
+    private boolean needsMap() {
+        return store.wantedQuorum().enabled() || !store.groupId().isEmpty();
     }
 
     boolean isStarted() {
@@ -116,8 +126,8 @@ final class QuorumDriver {
             replication.closeClients(); // ROLE said master during the load
         }
         if (map != null && !map.sharded()) {
-            platform.info("This server is in quorum mode (" + store.stateFile()
-                    + "). It serves no keys until the sentinels have confirmed its role.");
+            platform.info("This server " + (hasWriteQuorum() ? "is in quorum mode (" : "obeys its group's map (")
+                    + store.stateFile() + "). It serves no keys until the sentinels have confirmed its role.");
         }
         takeRole(map);
     }
@@ -167,7 +177,10 @@ final class QuorumDriver {
         if (newRole || !hasWriteQuorum()) {
             replies.stop(deposed);
         }
-        if (newRole ? deposed : !hasWriteQuorum()) {
+        ClusterMap former = before.map();
+        boolean otherMode =
+                map.group() != null && former != null && former.writeQuorum().enabled() != hasWriteQuorum();
+        if (newRole ? deposed : !identifiesLinks() || otherMode) {
             links.closeAll();
         }
         followMode();
@@ -235,7 +248,7 @@ final class QuorumDriver {
     }
 
     private void copyReplaced(boolean relink) {
-        if (relink && hasWriteQuorum()) {
+        if (relink && identifiesLinks()) {
             roleSwitch.detach();
         }
         step(new QuorumEvent.CopyReplaced(copies.copyId()));
@@ -245,7 +258,7 @@ final class QuorumDriver {
 
     /** Checks the deadlines, the disk and the configuration. Call at least every 100 ms while a reply waits. */
     void tick() {
-        awaitsMap = awaitsMap && store.wantedQuorum().enabled();
+        awaitsMap &= needsMap();
         if (started) {
             store.betweenScripts(() -> {
                 copies.update(hasWriteQuorum());

@@ -40,7 +40,7 @@ public final class QuorumInfo {
 
     /** Returns the error for commands that are refused because the node is not serving. */
     String refusal() {
-        return quorum.enabled()
+        return quorum.enabled() || !store.isSharded()
                 ? "NOREPLICAS Not enough good replicas to write. " + advice()
                 : "CLUSTERDOWN The cluster is down";
     }

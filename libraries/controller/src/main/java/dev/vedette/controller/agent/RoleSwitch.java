@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes the server a master or a replica, as the map specifies. */
 final class RoleSwitch {
     /** The inputs of a handshake. The epoch and the level are 0 for plain replication. */
-    private record Link(HostPort master, String clusterId, long epoch, int featureLevel) {}
+    private record Link(HostPort master, String clusterId, long epoch, int featureLevel, boolean writeQuorum) {}
 
     private final Store.Replication replication;
     private @Nullable Link link;
@@ -26,13 +26,17 @@ final class RoleSwitch {
         this.replication = replication;
     }
 
+    /** Without a write quorum, a group of nodes needs the identities for its planned failovers, and to refuse another group's servers. */
+    static boolean identifiesLinks(ClusterMap map) {
+        return map.writeQuorum().enabled() || !map.sharded();
+    }
+
     /** Takes the role unless the server has it already. */
     void take(Role role, ClusterMap map) {
         boolean wasReplica = replication.isReplica();
         switch (role) {
             case Role.Leading _ -> lead();
-            case Role.Following(long epoch, Endpoint master) ->
-                follow(master, map, map.writeQuorum().enabled() ? epoch : 0);
+            case Role.Following(long epoch, Endpoint master) -> follow(master, map, identifiesLinks(map) ? epoch : 0);
             case Role.Released(Endpoint master)
             when master != null -> {
                 follow(master, map, 0);
@@ -88,7 +92,12 @@ final class RoleSwitch {
     }
 
     private void follow(Endpoint master, ClusterMap map, long epoch) {
-        Link wanted = new Link(addressOf(master), map.clusterId(), epoch, epoch == 0 ? 0 : map.featureLevel());
+        Link wanted = new Link(
+                addressOf(master),
+                map.clusterId(),
+                epoch,
+                epoch == 0 ? 0 : map.featureLevel(),
+                map.writeQuorum().enabled());
         if (!wanted.equals(link)) {
             link = wanted;
             replication.follow(wanted.master, epoch != 0, mayLoseWrites);

@@ -5,6 +5,7 @@ import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Impairment;
+import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.WriteQuorum;
 import dev.vedette.topology.quorum.ReplicaLimits;
 import java.nio.file.Path;
@@ -130,6 +131,9 @@ public interface Store {
     Replies replies();
 
     boolean isSharded();
+
+    /** Returns the ID of the group of nodes that this server belongs to, or an empty string. It then obeys only that group's map. */
+    String groupId();
 
     /** Returns the {@code write-quorum} directive. */
     WriteQuorum wantedQuorum();

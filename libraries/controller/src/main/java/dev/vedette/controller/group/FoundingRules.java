@@ -1,9 +1,12 @@
 package dev.vedette.controller.group;
 
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.Founding;
+import dev.vedette.topology.Group;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.WriteQuorum;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param knownSentinels the number of all known sentinels, including this one and those that cannot vote
  * @param master the report of the node that this sentinel considers the master, if it is reachable
  * @param replicas the reports of the nodes that replicate from it
+ * @param group the group of nodes for the first map, or null. With one, a map is founded without a write quorum too
  */
 record FoundingRules(
         KnownMaps maps,
@@ -35,10 +39,13 @@ record FoundingRules(
         List<PeerStatus> peers,
         int knownSentinels,
         @Nullable NodeReport master,
-        List<NodeReport> replicas) {
+        List<NodeReport> replicas,
+        @Nullable Group group) {
 
     boolean isWanted() {
-        return master != null && master.wantedQuorum().enabled();
+        return master != null
+                && (master.wantedQuorum().enabled()
+                        || (group != null && !group.id().isEmpty()));
     }
 
     /** Returns why no founding can be proposed now, or null if one can. */
@@ -47,7 +54,7 @@ record FoundingRules(
         if (master == null || self.master().isEmpty()) {
             return "the master is not available";
         }
-        if (!master.wantedQuorum().enabled()) {
+        if (!master.wantedQuorum().enabled() && group == null) {
             return "the master does not have write-quorum";
         }
         if (maps.live() != null
@@ -97,9 +104,23 @@ record FoundingRules(
                         replicas.stream().map(NodeReport::featureLevel))
                 .reduce(master.featureLevel(), Math::min);
         int nodes = replicas.size() + 1;
+        // Without a write quorum, a map accepts changes only once it has a group.
+        WriteQuorum wanted = master.wantedQuorum();
         ClusterMap first = ClusterMap.ofGroup(
-                clusterId, master.wantedQuorum(), master.asLeader(), master.endpoint(), master.serving(), nodes, epoch);
-        return new Founding(voters, first.after(new MapChange.RaiseFeatureLevel(level)));
+                clusterId,
+                wanted.enabled() ? wanted : WriteQuorum.MAJORITY,
+                master.asLeader(),
+                master.endpoint(),
+                master.serving(),
+                nodes,
+                epoch);
+        return new Founding(
+                voters,
+                group == null
+                        ? first.after(new MapChange.RaiseFeatureLevel(level))
+                        : first.after(new MapChange.RaiseFeatureLevel(Math.max(level, FeatureLevel.GROUP)))
+                                .after(new MapChange.AdoptGroup(group, Map.of()))
+                                .after(new MapChange.SetWriteQuorum(wanted)));
     }
 
     /** Returns the founding that this sentinel should durably accept, or null to leave its choice unchanged. */

@@ -8,7 +8,6 @@ import dev.vedette.controller.voter.OperatorCommands;
 import dev.vedette.controller.voter.RecoveryRules;
 import dev.vedette.net.HostPort;
 import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.Definitions;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.Founding;
@@ -19,7 +18,6 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,28 +66,6 @@ public final class GroupCommands implements OperatorCommands.Members {
             }
             return Future.failedFuture("No server or voter of this master has that address");
         });
-    }
-
-    /** Removes both the voter and the server of a stopped host. Idempotent, unlike {@link #forget}. */
-    public Future<String> forgetHost(Predicate<HostPort> isVoter, Predicate<Endpoint> isServer) {
-        return forgetIfListed(isVoter, _ -> false).compose(_ -> forgetIfListed(_ -> false, isServer));
-    }
-
-    private Future<String> forgetIfListed(Predicate<HostPort> isVoter, Predicate<Endpoint> isServer) {
-        ClusterMap map = group.map();
-        if (map == null) {
-            return Future.failedFuture(NO_GROUP);
-        }
-        List<String> voters = controller.votes() ? controller.log.status().addresses() : map.voters();
-        boolean listed = voters.stream().map(HostPort::parse).anyMatch(isVoter)
-                || map.nodes().values().stream().map(Node::endpoint).anyMatch(isServer);
-        return listed ? forget(isVoter, isServer) : Future.succeededFuture("OK");
-    }
-
-    /** Changes entries of the map's definitions, unless one of the expected entries differs. An empty text means no entry. */
-    public Future<String> define(Map<String, String> expected, Map<String, String> changed) {
-        MapChange change = new MapChange.Define(expected, new Definitions(changed, Set.of()));
-        return withMajority(_ -> shared.commit(change, "Changed the group's settings"));
     }
 
     private Future<String> forget(Voter voter) {

@@ -12,6 +12,7 @@ import dev.vedette.controller.voter.NodeLinks;
 import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
+import dev.vedette.topology.Group;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.NodeReport;
 import io.vertx.core.Future;
@@ -53,6 +54,7 @@ public final class GroupMode implements Mode {
     private final Platform platform;
     private final Log log;
     private final GroupPeers peers;
+    private final GroupMembers members = new GroupMembers(this);
 
     /** The steps that are in progress or waiting for their retry. */
     private final Set<String> steps = new HashSet<>();
@@ -99,8 +101,28 @@ public final class GroupMode implements Mode {
         controller.schedule();
     }
 
+    /** Makes this sentinel part of a node, whose group has a map with or without a write quorum. */
+    public GroupMap subscribe(GroupMap.Subscriber node) {
+        members.subscribe(node);
+        controller.schedule();
+        return members;
+    }
+
+    /** Returns the group of nodes, which has no members outside one. */
+    public Group group() {
+        return members.group();
+    }
+
+    /** Returns the stored map of a sentinel that is not running, or null. Blocks. */
+    public static @Nullable ClusterMap storedMap(Platform platform, Path path) {
+        return GroupFile.read(platform, path).maps().last();
+    }
+
     public boolean isActive() {
-        return maps.live() != null || maps.accepted() != null || platform.nowMs() < activeUntilMs;
+        return members.status() != null
+                || maps.live() != null
+                || maps.accepted() != null
+                || platform.nowMs() < activeUntilMs;
     }
 
     /** Durably forgets the group, because the name now stands for other nodes. The Raft files stay, in case these nodes return. */
@@ -169,13 +191,23 @@ public final class GroupMode implements Mode {
 
     @Override
     public List<MapChange> verdicts(ClusterMap map, List<PromotionRules> shards) {
-        return Stream.ofNullable(controller.isLeading() ? shards.getFirst().resumption() : null)
+        return Stream.concat(
+                        Stream.ofNullable(
+                                controller.isLeading() ? shards.getFirst().resumption() : null),
+                        members.verdicts(map).stream())
                 .toList();
     }
 
     @Override
     public @Nullable VoterChange nextVoters(ClusterMap map, Set<String> skipped) {
-        return MembershipRules.next(map.clusterId(), log.status().voters(), self(monitor.view()), peers(), skipped);
+        PeerStatus self = self(monitor.view());
+        VoterChange departure = members.departure(log.status().voters(), self);
+        List<PeerStatus> staying = peers().stream()
+                .filter(peer -> !peer.votesIn().isEmpty() || !group().removed().containsKey(peer.runId()))
+                .toList();
+        return departure != null
+                ? departure
+                : MembershipRules.next(map.clusterId(), log.status().voters(), self, staying, skipped);
     }
 
     @Override
@@ -202,6 +234,7 @@ public final class GroupMode implements Mode {
             peers.publish(self(view), view.sentinels(), log.status().voters());
         }
         monitor.groupChanged();
+        members.publish();
         return isActive() ? view.nodes() : Set.of();
     }
 
@@ -217,8 +250,9 @@ public final class GroupMode implements Mode {
                         link.address + " " + report.mapVersion(),
                         () -> link.channel
                                 .fetchMap()
-                                .onSuccess(
-                                        stored -> maps = stored.map(maps::learn).orElse(maps)));
+                                .onSuccess(stored -> maps = stored.filter(map -> map.mayBelongTo(members.groupId()))
+                                        .map(maps::learn)
+                                        .orElse(maps)));
             }
         });
     }
@@ -306,7 +340,13 @@ public final class GroupMode implements Mode {
                 .forEach(report -> replicas.put(report.nodeId(), report));
         NodeReport master = controller.nodes.report(view.master());
         return new FoundingRules(
-                maps, self(view), peers(), view.sentinels().size() + 1, master, List.copyOf(replicas.values()));
+                maps,
+                self(view),
+                peers(),
+                view.sentinels().size() + 1,
+                master,
+                List.copyOf(replicas.values()),
+                members.toFound());
     }
 
     PeerStatus self(Monitor.View view) {
@@ -325,7 +365,8 @@ public final class GroupMode implements Mode {
                 view.currentEpoch(),
                 view.downEpoch(),
                 identity.featureLevel(),
-                monitor.zone());
+                monitor.zone(),
+                members.status());
     }
 
     /** Returns the status of another sentinel that is the Raft leader, or null. */

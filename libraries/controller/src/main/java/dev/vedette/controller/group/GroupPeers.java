@@ -4,8 +4,10 @@ import dev.vedette.controller.Platform;
 import dev.vedette.controller.Transport;
 import dev.vedette.controller.Voter;
 import dev.vedette.net.HostPort;
+import dev.vedette.topology.Group;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Exchanges {@link PeerStatus}es with the other sentinels of one master. */
-final class GroupPeers {
+public final class GroupPeers {
     /** Both sides send at this period, and a reply carries a status too. */
     private static final long PERIOD_MS = 1000;
 
@@ -25,7 +27,7 @@ final class GroupPeers {
     private static final long UNSUPPORTED_PERIOD_MS = 3000;
 
     /** A status with its position in the sender's order, because the two carriers can reorder messages. */
-    private record Message(long sequence, PeerStatus status) {}
+    public record Message(long sequence, PeerStatus status) {}
 
     private record Received(Message message, long atMs) {}
 
@@ -35,6 +37,7 @@ final class GroupPeers {
     private final Consumer<PeerStatus> listener;
     private final Map<String, Received> byRunId = new HashMap<>();
     private final Map<String, Long> dueMsByAddress = new HashMap<>();
+    private final Set<String> foreign = new HashSet<>();
     private @Nullable Message own;
     private long sequence;
 
@@ -43,12 +46,16 @@ final class GroupPeers {
         this.transport = transport;
         this.listener = listener;
         sequence = firstSequence;
-        topic = new Transport.Topic<>("status:" + name, Message.class, Message.class);
+        topic = topic(name);
         transport.serve(
                 topic,
                 (message, _) -> own == null
                         ? Future.failedFuture("this sentinel is not ready")
                         : Future.succeededFuture(own).andThen(_ -> record(message)));
+    }
+
+    public static Transport.Topic<Message, Message> topic(String masterName) {
+        return new Transport.Topic<>("status:" + masterName, Message.class, Message.class);
     }
 
     /** Returns the statuses of the reachable sentinels. */
@@ -86,6 +93,11 @@ final class GroupPeers {
         });
     }
 
+    private static String groupOf(PeerStatus status) {
+        MemberStatus member = status.member();
+        return member == null ? "" : member.groupId();
+    }
+
     private void record(Message message) {
         PeerStatus status = message.status;
         Received last = byRunId.get(status.runId());
@@ -95,6 +107,14 @@ final class GroupPeers {
             return;
         }
         var _ = HostPort.parse(status.address());
+        if (Group.differ(groupOf(own.status), groupOf(status))) {
+            if (foreign.add(status.address())) {
+                platform.warn("Ignoring the node at " + status.address() + ", which belongs to group " + groupOf(status)
+                        + " and not to " + groupOf(own.status)
+                        + ". If this group lists that host, remove it with 'vedette group remove'");
+            }
+            return;
+        }
         // A sentinel that was replaced at its address is gone.
         byRunId.values().removeIf(other -> other.message.status.address().equals(status.address()));
         byRunId.put(status.runId(), new Received(message, platform.nowMs()));

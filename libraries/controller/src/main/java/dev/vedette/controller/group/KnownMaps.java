@@ -82,6 +82,11 @@ public record KnownMaps(@Nullable ClusterMap live, @Nullable Founding accepted, 
                 all.subList(Math.max(0, all.size() - MAX_RETIRED), all.size()));
     }
 
+    /** Returns the map in force, or else the last one of the last group, or null. */
+    public @Nullable ClusterMap last() {
+        return live != null || retired.isEmpty() ? live : retired.getLast();
+    }
+
     public @Nullable ClusterMap retired(String clusterId) {
         return retired.stream()
                 .filter(map -> map.clusterId().equals(clusterId))

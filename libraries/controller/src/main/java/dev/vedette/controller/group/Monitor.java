@@ -1,6 +1,8 @@
 package dev.vedette.controller.group;
 
+import dev.vedette.topology.Group;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,28 @@ public interface Monitor {
             Set<String> nodes,
             List<String> sentinels) {}
 
+    /**
+     * The rest of the view, which only a node needs.
+     *
+     * @param master the address that the sentinel gives to clients
+     * @param epoch the configuration epoch of that address
+     * @param sentinels the addresses of all sentinels, including this one, by run ID
+     * @param downSentinels the run IDs of those that do not reply
+     */
+    record Watch(
+            String master,
+            long epoch,
+            int quorum,
+            List<String> servers,
+            Map<String, String> sentinels,
+            Set<String> downSentinels) {}
+
     View view();
+
+    Watch watch();
+
+    /** Stops monitoring a removed host, unless it still runs. Called in each update. */
+    void forget(String runId, Group.Member host);
 
     /** Returns the master's {@code down-after-milliseconds}. */
     long downAfterMs();

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param downEpoch the epoch in the map whose master it considers down, or 0
  * @param featureLevel the highest feature level that it supports
  * @param zone its {@code availability-zone}, or empty
+ * @param member null unless the sentinel is part of a node
  */
 public record PeerStatus(
         String runId,
@@ -31,7 +32,8 @@ public record PeerStatus(
         long currentEpoch,
         long downEpoch,
         int featureLevel,
-        String zone) {
+        String zone,
+        @Nullable MemberStatus member) {
 
     boolean supports(String clusterId) {
         return votesIn.equals(clusterId)

@@ -27,7 +27,8 @@ class FoundingRulesTest {
                 Stream.of(peers).map(name -> Groups.sentinel(name, "", "")).toList(),
                 known,
                 master.build(),
-                List.of(replica.build()));
+                List.of(replica.build()),
+                null);
     }
 
     private static void assertObstacle(String text, FoundingRules rules) {
@@ -71,7 +72,8 @@ class FoundingRulesTest {
         }
 
         PeerStatus status() {
-            return new PeerStatus(name, name + ":1", name, votesIn, "", maps.accepted(), false, master.at, 0, 0, 0, "");
+            return new PeerStatus(
+                    name, name + ":1", name, votesIn, "", maps.accepted(), false, master.at, 0, 0, 0, "", null);
         }
     }
 
@@ -102,8 +104,8 @@ class FoundingRulesTest {
                         .filter(peer -> !peer.runId().equals(own.name) && random.nextInt(4) > 0)
                         .toList();
                 List<NodeReport> replicas = List.of(replica.build());
-                FoundingRules rules =
-                        new FoundingRules(own.maps, own.status(), seen, sentinels.size(), own.master.build(), replicas);
+                FoundingRules rules = new FoundingRules(
+                        own.maps, own.status(), seen, sentinels.size(), own.master.build(), replicas, null);
                 Founding offer = rules.toAccept();
                 Founding promised = own.maps.accepted();
                 if (offer != null) {

@@ -3,8 +3,7 @@ package dev.vedette.controller.simulation;
 import dev.vedette.controller.group.GroupMode;
 import dev.vedette.controller.group.GroupStatus;
 import dev.vedette.controller.group.Monitor;
-import dev.vedette.controller.voter.PromotionRules;
-import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Group;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class GroupDeployment extends Deployment {
     private final class Watcher implements Monitor {
         private final SimulatedProcess process;
         private Monitor.View view;
-        private long upMs = world.nowMs;
+        private final FailoverTrigger failover = new FailoverTrigger(world);
 
         Watcher(SimulatedProcess process) {
             this.process = process;
@@ -62,6 +61,16 @@ final class GroupDeployment extends Deployment {
         }
 
         @Override
+        public Watch watch() {
+            throw new UnsupportedOperationException("only a node needs it");
+        }
+
+        @Override
+        public void forget(String runId, Group.Member host) {
+            throw new UnsupportedOperationException("only a node removes hosts");
+        }
+
+        @Override
         public long downAfterMs() {
             return Setup.DOWN_AFTER_MS;
         }
@@ -83,18 +92,7 @@ final class GroupDeployment extends Deployment {
                 }
                 return;
             }
-            PromotionRules rules = group.rules(group.map());
-            NodeReport master = rules.master();
-            upMs = master == null ? upMs : world.nowMs;
-            boolean down = master == null
-                    ? world.nowMs - upMs > Setup.DOWN_AFTER_MS / 2
-                    : rules.fault(master, group.controller.ageMs(rules.shard()), Setup.DOWN_AFTER_MS) != null;
-            if (down && group.controller.hasMajority() && !rules.candidates().isEmpty()) {
-                group.promote(
-                        rules.candidates().getFirst().endpoint().toString(),
-                        rules.shard().epoch() + 1,
-                        true);
-            }
+            failover.check(group);
         }
     }
 

@@ -29,6 +29,7 @@ final class Machine {
     int boots;
     int priority = 100;
     String zone = "";
+    String groupId = "";
     SimulatedProcess process;
 
     /** The shard in the server's last map. */

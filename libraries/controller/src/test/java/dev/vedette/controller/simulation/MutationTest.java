@@ -26,6 +26,11 @@ class MutationTest {
     void theSimulationFailsWithout(Mutation mutation, @TempDir Path classes)
             throws IOException, ReflectiveOperationException {
         mutation.compile(classes, SOURCES);
+        if (mutation.invariant().equals("Node")) {
+            LongStream seeds = LongStream.concat(LongStream.of(mutation.firstSeed()), LongStream.range(0, 60));
+            mutation.assertDetected(classes, NodeSimulation.class, "AssertionError: Safety", seeds);
+            return;
+        }
         boolean scripted = mutation.invariant().equals("Scenario");
         String failure = "AssertionError: " + (scripted ? "" : mutation.invariant());
         mutation.assertDetected(

@@ -225,6 +225,11 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     @Override
+    public String groupId() {
+        return machine.groupId;
+    }
+
+    @Override
     public WriteQuorum wantedQuorum() {
         return process.world.writeQuorum ? WriteQuorum.MAJORITY : WriteQuorum.OFF;
     }

@@ -30,7 +30,7 @@ final class SimulatedTransport implements Transport {
                 address,
                 peer -> peer.transport
                         .handlers
-                        .get(topic.name())
+                        .getOrDefault(topic.name(), (_, _) -> Future.failedFuture("No such master or topic"))
                         .apply(request, process.machine.host)
                         .map(topic.reply()::cast));
     }

@@ -201,6 +201,7 @@ final class Simulation {
                         before.migrations(),
                         map.voters(),
                         0,
+                        null,
                         null);
             }
         }

@@ -210,6 +210,10 @@ public final class ConfigCommands {
             call.fail("ERR The server is running without a config file");
             return;
         }
+        if (instance.config.group().isNode() && call.session().isSentinel()) {
+            call.out().ok(); // a node takes its role from its group, so the user's file needs no change
+            return;
+        }
         if (call.mayBlock()) {
             DeferredCall reply = call.defer(DeferredCall.Work.ADMIN_IN_ANY_ROLE);
             saver.saveInBackground(reason -> reply.finish(rewritten(reason)));

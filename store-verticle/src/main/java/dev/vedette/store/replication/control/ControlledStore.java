@@ -215,6 +215,11 @@ public final class ControlledStore implements Store {
     }
 
     @Override
+    public String groupId() {
+        return config.group().id();
+    }
+
+    @Override
     public WriteQuorum wantedQuorum() {
         return WriteQuorum.parse(config.getString("write-quorum"));
     }
@@ -249,14 +254,17 @@ public final class ControlledStore implements Store {
                 rejected ? 0 : priority(),
                 dataset.persistence.isLoading(),
                 linked,
-                isSharded() && replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis()),
+                replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis()),
                 cannotSave || dataset.appendOnly.writeError() != null || dataset.appendOnly.progress.isLate(),
                 config.getBool("write-quorum-auto-recover"),
                 config.getString("availability-zone"));
     }
 
-    /** Applies Redis's limit on the age of a replica's data. The time to detect the failure does not count. */
+    /** In a cluster, applies Redis's limit on the age of a replica's data. In an asynchronous group, a replica must have synchronized since it started. */
     private boolean isStale(long downSinceMillis) {
+        if (!isSharded()) {
+            return downSinceMillis == 0 && dataset.control.isManaged() && !dataset.control.hasWriteQuorum();
+        }
         int factor = config.getInt("cluster-replica-validity-factor");
         if (factor == 0) {
             // Without a limit on its age, the data must still be known to contain the shard's imported slots.

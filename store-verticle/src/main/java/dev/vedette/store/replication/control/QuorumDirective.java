@@ -82,7 +82,10 @@ final class QuorumDirective {
     }
 
     void rewriteConfigSoon() {
-        if (rewriteTimer == null && instance.config.file() != null && !instance.config.getBool("cluster-enabled")) {
+        if (rewriteTimer == null
+                && instance.config.file() != null
+                && !instance.config.getBool("cluster-enabled")
+                && !instance.config.group().isNode()) {
             rewriteTimer = instance.clock.after(REWRITE_DELAY_MILLIS, () -> {
                 rewriteTimer = null;
                 rewriteConfig.run();

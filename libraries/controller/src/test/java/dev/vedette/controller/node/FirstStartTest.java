@@ -1,4 +1,4 @@
-package dev.vedette.node;
+package dev.vedette.controller.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,7 +30,8 @@ class FirstStartTest {
                     hosts.stream().filter(host -> !host.witness).toList();
             assertTrue(servers.stream().allMatch(host -> host.writes.startsWith(disks.contains("a") ? "aw" : "w")));
             assertTrue(servers.stream()
-                    .allMatch(host -> host.group != null && host.group.writeQuorum() == (servers.size() >= 3)));
+                    .allMatch(host -> host.last instanceof StartRules.Serve serve
+                            && serve.writeQuorum().enabled() == (servers.size() >= 3)));
         });
     }
 
@@ -57,9 +58,9 @@ class FirstStartTest {
     void laterHostsJoinThroughAnyMemberAndFoundNoGroup(boolean wipes) {
         Supplier<List<SimulatedHost>> create = () -> {
             List<SimulatedHost> hosts = hosts("- a - - -");
-            hosts.forEach(host -> host.settings = "--peers h0,h1,h2 --port 1");
-            hosts.get(3).settings = "--peers h2,h3 --port 1";
-            hosts.get(4).settings = "--peers h0,h3,h4 --port 1";
+            hosts.forEach(host -> host.peers = List.of("h0", "h1", "h2"));
+            hosts.get(3).peers = List.of("h2", "h3");
+            hosts.get(4).peers = List.of("h0", "h3", "h4");
             return hosts;
         };
         simulate(
@@ -83,16 +84,16 @@ class FirstStartTest {
     @Test
     void differingPeerListsAreAnErrorThatNamesThem() {
         List<SimulatedHost> hosts = hosts("- a -");
-        hosts.getLast().settings = "other";
+        hosts.getLast().options = "other";
         settle(hosts, new Random(1));
-        assertConflict(hosts, "h1 has 'common'; h2 has 'other'");
+        assertConflict(hosts, "h1 has '--peers h0,h1,h2 common'; h2 has '--peers h0,h1,h2 other'");
     }
 
     @Test
     void aNodeWithForeignDataDoesNotJoin() {
         List<SimulatedHost> hosts = hosts("a - -");
         settle(hosts, new Random(1));
-        hosts.set(2, new SimulatedHost("h2", false, "b"));
+        hosts.set(2, hosts("- - b").getLast());
         settle(hosts, new Random(1));
         assertConflict(hosts.subList(2, 3), "h2 has data");
     }
@@ -120,6 +121,7 @@ class FirstStartTest {
         for (String disk : disks.split(" ")) {
             hosts.add(new SimulatedHost("h" + hosts.size(), disk.equals("witness"), disk.replaceAll("-|witness", "")));
         }
+        hosts.forEach(host -> host.peers = hosts.stream().map(peer -> peer.name).toList());
         return hosts;
     }
 
@@ -172,13 +174,12 @@ class FirstStartTest {
         }
     }
 
-    /** Founders that have all lost their disks list only each other, and cannot know of a host that joined later. */
+    /** Founders that have all lost their disks learn of a later host only from its status, which the NodeSimulation covers. */
     private static boolean isLastLinkToLaterHosts(SimulatedHost host, List<SimulatedHost> hosts) {
         List<SimulatedHost> members = hosts.stream()
                 .filter(each -> each != host && each.group != null)
                 .toList();
-        return !members.isEmpty()
-                && members.stream().noneMatch(each -> each.settings.equals(hosts.getFirst().settings));
+        return !members.isEmpty() && members.stream().noneMatch(each -> each.peers.equals(hosts.getFirst().peers));
     }
 
     private static void settle(List<SimulatedHost> hosts, Random random) {
@@ -190,7 +191,14 @@ class FirstStartTest {
     private static void step(SimulatedHost host, List<SimulatedHost> hosts, Random random) {
         host.step(hosts, random);
         for (SimulatedHost other : hosts) {
-            assertTrue(host.group == null || other.group == null || host.group.equals(other.group), "two groups");
+            assertTrue(
+                    host.group == null
+                            || other.group == null
+                            || host.group
+                                    .group()
+                                    .id()
+                                    .equals(other.group.group().id()),
+                    "two groups");
             assertFalse(other != host && other.isMaster() && host.isMaster(), "two masters");
         }
     }

@@ -1,8 +1,9 @@
-package dev.vedette.node;
+package dev.vedette.controller.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.client.Endpoint;
+import dev.vedette.controller.group.GroupView;
+import dev.vedette.topology.Group;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,9 @@ final class SimulatedHost {
 
     final String name;
     final boolean witness;
-    String settings = "common";
+    String options = "common";
+
+    List<String> peers = List.of();
 
     /** One character per write. The first is the replication ID. */
     String writes;
@@ -25,11 +28,13 @@ final class SimulatedHost {
     @Nullable
     GroupView group;
 
+    Map<String, String> durability = Map.of();
+
     boolean running;
     StartRules.@Nullable Step last;
     final Set<SimulatedHost> unreachable = new HashSet<>();
 
-    private final Map<String, Optional<PeerReport>> poll = new TreeMap<>();
+    private final Map<String, Optional<Hello>> poll = new TreeMap<>();
     private final Set<SimulatedHost> listed = new HashSet<>();
 
     /** The hosts that the sentinel has discovered, which the node polls too. */
@@ -52,6 +57,7 @@ final class SimulatedHost {
         writes = "";
         hasFiles = false;
         group = null;
+        durability = Map.of();
         known.clear();
     }
 
@@ -60,7 +66,7 @@ final class SimulatedHost {
     }
 
     boolean isMaster() {
-        return running && !witness && new StartRules.Serve(null).equals(last);
+        return running && !witness && last instanceof StartRules.Serve serve && serve.master() == null;
     }
 
     void step(List<SimulatedHost> hosts, Random random) {
@@ -80,7 +86,7 @@ final class SimulatedHost {
 
     private List<SimulatedHost> polled(List<SimulatedHost> hosts) {
         if (listed.isEmpty()) {
-            hosts.stream().filter(host -> !report().omits(host.name)).forEach(listed::add);
+            hosts.stream().filter(host -> peers.contains(host.name)).forEach(listed::add);
         }
         return listed.size() == hosts.size()
                 ? hosts
@@ -100,36 +106,38 @@ final class SimulatedHost {
         initial = hasFiles && group != null ? DataSummary.UNREAD : read;
     }
 
-    private PeerReport report() {
-        return new PeerReport(
+    private Hello report() {
+        Group.Member member = new Group.Member(name + ":26379", witness ? null : name + ":6379");
+        Hello.Configuration configuration = new Hello.Configuration(member, peers, options, List.of(), durability);
+        return new Hello(
+                configuration,
                 name,
-                settings,
-                witness,
                 name + runs,
                 seen,
-                DataSummary.parse(initial.toString()),
+                initial,
                 serves() ? writes.isEmpty() : initial.isEmpty(),
                 group,
-                null);
+                false);
     }
 
     private void decide(List<SimulatedHost> hosts) {
-        List<PeerReport> present =
-                poll.values().stream().flatMap(Optional::stream).toList();
+        List<Hello> present = poll.values().stream().flatMap(Optional::stream).toList();
         List<String> absent = poll.keySet().stream()
                 .filter(host -> poll.getOrDefault(host, Optional.empty()).isEmpty())
                 .toList();
         StartRules rules =
-                new StartRules(6379, poll.getOrDefault(name, Optional.empty()).orElseThrow(), present, absent);
+                new StartRules(poll.getOrDefault(name, Optional.empty()).orElseThrow(), present, absent);
         poll.clear();
         last = rules.next();
         switch (last) {
             case StartRules.Wait _ -> seen = rules.seen();
-            case StartRules.Join(GroupView joined) -> {
-                group = joined;
+            case StartRules.Join join -> {
+                group = join.view();
+                durability = join.durability();
                 hosts.stream()
-                        .filter(host -> rules.members().stream()
-                                .anyMatch(member -> member.host().equals(host.name)))
+                        .filter(host -> present.stream()
+                                .anyMatch(member ->
+                                        member.view() != null && member.host().equals(host.name)))
                         .forEach(member -> known.addAll(member.known));
             }
             case StartRules.Serve _ -> hasFiles = !witness;
@@ -144,7 +152,8 @@ final class SimulatedHost {
                 writes += "w";
             } else if (master.isMaster()
                     && !unreachable.contains(master)
-                    && new StartRules.Serve(Endpoint.of(master.name, 6379)).equals(last)) {
+                    && last instanceof StartRules.Serve serve
+                    && (master.name + ":6379").equals(serve.master())) {
                 assertTrue(master.writes.startsWith(writes), master + " replaces the data of " + this);
                 writes = master.writes;
                 discover(hosts);

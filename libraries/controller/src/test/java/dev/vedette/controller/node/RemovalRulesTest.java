@@ -1,4 +1,4 @@
-package dev.vedette.node;
+package dev.vedette.controller.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,7 +36,7 @@ class RemovalRulesTest {
             """)
     void refusesOnlyUnsafeRemovals(String hosts, int minInSync, @Nullable String reason) {
         List<RemovalRules.Member> members = members(hosts);
-        String refusal = new RemovalRules(members, minInSync).refusal(members.getFirst());
+        String refusal = new RemovalRules(members, minInSync).refusal("h0");
         assertTrue(
                 reason == null ? refusal == null : refusal != null && refusal.contains(reason),
                 String.valueOf(refusal));

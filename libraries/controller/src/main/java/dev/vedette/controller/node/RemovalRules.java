@@ -1,6 +1,15 @@
-package dev.vedette.node;
+package dev.vedette.controller.node;
 
+import dev.vedette.controller.group.GroupMap;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Group;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,14 +38,48 @@ record RemovalRules(List<Member> members, int minInSync) {
 
     record Member(String host, boolean running, boolean votes, Server server) {}
 
-    /** Returns whether the verdict could rest on an outdated report: such a server may have caught up since. */
+    static RemovalRules of(GroupMap.Image image) {
+        ClusterMap map = Objects.requireNonNull(image.map());
+        List<Member> members = new ArrayList<>();
+        image.group()
+                .members()
+                .forEach((id, member) -> members.add(new Member(
+                        member.host(),
+                        image.statusOf(id) != null,
+                        map.voters().stream().anyMatch(member::hasAddress),
+                        serverOf(member, map, image.reportOf(member)))));
+        members.sort(Comparator.comparing(Member::host));
+        return new RemovalRules(
+                members, map.writeQuorum().enabled() ? map.onlyShard().minInSync() : 0);
+    }
+
+    private static Server serverOf(Group.Member member, ClusterMap map, @Nullable NodeReport report) {
+        Node node = member.serverIn(map);
+        Shard shard = map.onlyShard();
+        if (member.server() == null) {
+            return Server.NONE;
+        } else if (node != null && shard.ledBy(node.id())) {
+            return Server.MASTER;
+        } else if (report == null
+                || report.loading()
+                || (map.writeQuorum().enabled() ? !shard.inSync().contains(report.copy()) : report.stale())) {
+            return Server.BEHIND;
+        }
+        return report.priority() == 0 ? Server.CURRENT : Server.PROMOTABLE;
+    }
+
+    /** Returns whether a server may be about to catch up, which could change the verdict. */
     boolean hasRunningServerBehind() {
         return members.stream().anyMatch(member -> member.running() && member.server() == Server.BEHIND);
     }
 
     /** Returns the reason against the removal, with a remedy, or null. */
     @Nullable
-    String refusal(Member leaving) {
+    String refusal(String host) {
+        Member leaving = members.stream()
+                .filter(member -> member.host().equals(host))
+                .findAny()
+                .orElseThrow();
         List<Member> rest =
                 members.stream().filter(member -> !member.equals(leaving)).toList();
         int serversMin = minInSync > 0 ? StartRules.QUORUM_SERVERS_MIN : 2;

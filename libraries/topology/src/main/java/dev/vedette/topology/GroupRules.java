@@ -1,0 +1,118 @@
+package dev.vedette.topology;
+
+import static dev.vedette.topology.Draft.require;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Changes of the map's {@link Group}. */
+final class GroupRules {
+    private static final int KEPT_EDITS = 20;
+
+    /** The whole map must fit into one message. */
+    private static final int SETTINGS_BYTES_MAX = 2_000_000;
+
+    private GroupRules() {}
+
+    static void adopt(Draft draft, MapChange.AdoptGroup change) {
+        draft.requireLevel(FeatureLevel.GROUP);
+        require(draft.group == null, "The map already has a group");
+        require(draft.definitions.entries().equals(change.replaced()), Definitions.CONFLICT);
+        Group given = change.group();
+        String id = given.id().isEmpty() ? draft.base.clusterId() : given.id();
+        draft.definitions = Definitions.NONE;
+        draft.group = new Group(
+                id,
+                given.revision(),
+                given.members(),
+                given.removed(),
+                given.durability(),
+                given.settings(),
+                given.history());
+    }
+
+    /** A host that has lost its directory returns with a new ID, and replaces the member at its address. */
+    static void admit(Draft draft, MapChange.AdmitMember change) {
+        Group group = group(draft);
+        require(!group.removed().containsKey(change.id()), "The host has been removed");
+        Map<String, Group.Member> members = new TreeMap<>(group.members());
+        members.values().removeIf(other -> other.hasAddress(change.member().address()));
+        members.put(change.id(), change.member());
+        draft.group = group.withMembers(members);
+    }
+
+    static void remove(Draft draft, MapChange.RemoveMember change) {
+        Group old = group(draft, change.revision());
+        Map<String, Group.Member> members = new TreeMap<>(old.members());
+        Map<String, Group.Member> removed = new TreeMap<>(old.removed());
+        require(members.containsKey(change.id()), "The host is not a member");
+        removed.put(change.id(), Objects.requireNonNull(members.remove(change.id())));
+        draft.group = new Group(
+                old.id(), change.revision(), members, removed, old.durability(), old.settings(), old.history());
+    }
+
+    static void edit(Draft draft, MapChange.EditSettings change) {
+        Group.Edit edit = change.edit();
+        Group old = group(draft, edit.revision());
+        Group.Settings settings = old.settings();
+        if (!edit.ofUser() && edit.name().equals(Group.WRITE_QUORUM)) {
+            ShardRules.setWriteQuorum(draft, quorum(edit.after()));
+        } else {
+            settings = settings.with(edit);
+        }
+        if (settings.sentinelsUser() == null) {
+            settings = new Group.Settings(settings.users(), settings.directives(), change.sentinelsUser());
+        }
+        long bytes = bytes(settings.users()) + bytes(settings.directives());
+        require(
+                bytes <= SETTINGS_BYTES_MAX
+                        || bytes
+                                < bytes(old.settings().users())
+                                        + bytes(old.settings().directives()),
+                "A group's users and directives are limited to " + SETTINGS_BYTES_MAX + " bytes");
+        List<Group.Edit> history = new ArrayList<>(old.history());
+        history.add(edit);
+        while (history.size() > KEPT_EDITS || (history.size() > 1 && bytes(history) > SETTINGS_BYTES_MAX)) {
+            history.removeFirst();
+        }
+        draft.group =
+                new Group(old.id(), edit.revision(), old.members(), old.removed(), old.durability(), settings, history);
+    }
+
+    private static WriteQuorum quorum(@Nullable String text) {
+        try {
+            return WriteQuorum.parse(String.valueOf(text));
+        } catch (IllegalArgumentException invalid) {
+            throw new Draft.Refused(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static long bytes(Map<String, String> values) {
+        return values.entrySet().stream()
+                .mapToLong(entry -> entry.getKey().length() + entry.getValue().length())
+                .sum();
+    }
+
+    private static long bytes(List<Group.Edit> edits) {
+        return edits.stream()
+                .mapToLong(edit -> (edit.before() + edit.after()).length())
+                .sum();
+    }
+
+    private static Group group(Draft draft) {
+        if (draft.group == null) {
+            throw new Draft.Refused("The map has no group");
+        }
+        return draft.group;
+    }
+
+    private static Group group(Draft draft, long nextRevision) {
+        Group group = group(draft);
+        require(nextRevision == group.revision() + 1, "The group has changed in the meantime");
+        return group;
+    }
+}
