@@ -2,6 +2,8 @@
 scrape_configs:
   - job_name: vedette
     honor_labels: true # "instance" is the server or sentinel, not the console
+    # A console with logins needs a user with the viewer role:
+    # basic_auth: {username: prometheus, password_file: /etc/prometheus/vedette-password}
     static_configs:
       - targets: ["127.0.0.1:8080"]
 

@@ -73,6 +73,9 @@ services:
       - --sentinel=sentinel-1:26379
       - --sentinel=sentinel-2:26379
       - --sentinel=sentinel-3:26379
+      - --trusted-host=server-1
+      - --trusted-host=server-2
+      - --trusted-host=server-3
     environment: *environment
     volumes: [console:/data]
     ports: ["127.0.0.1:8080:8080"]

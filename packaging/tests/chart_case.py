@@ -1,4 +1,5 @@
 """The base of the tests that install the chart as the release "vedette"."""
+import base64
 import contextlib
 import os
 import tempfile
@@ -105,7 +106,9 @@ class ChartCase(unittest.TestCase):
         return self.masters(servers)[0]
 
     def metrics(self, pod: str, port: int) -> str:
-        request = r"GET /metrics HTTP/1.0\r\nHost: localhost\r\n\r\n"
+        password = self.space.execute(pod, "bash", "-c", "cat /data{,/console}/console-admin-password; true").stdout.strip()
+        login = base64.b64encode(f"admin:{password}".encode()).decode()
+        request = rf"GET /metrics HTTP/1.0\r\nHost: localhost\r\nAuthorization: Basic {login}\r\n\r\n"
         return self.space.execute(pod, "bash", "-c", f"exec 3<> /dev/tcp/127.0.0.1/{port}; printf '{request}' >&3; cat <&3").stdout
 
     def await_console(self, nodes: int, pod: str = "vedette-console-0") -> None:

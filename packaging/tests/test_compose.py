@@ -34,6 +34,11 @@ class Project(unittest.TestCase):
         for name in names:
             self.running.pop(name).stop(how)
 
+    def metrics(self, name, directory):
+        console = self.running[name]
+        password = console.attempt("cat", f"{directory}/console-admin-password").stdout.strip()
+        return attempt("curl", "-s", "-u", f"admin:{password}", f"http://{console.address}:8080/metrics").stdout
+
     def cli(self, name, *command):
         return attempt("env", f"REDISCLI_AUTH={self.password}", "redis-cli", "-h", self.running[name].address,
                        "-p", PORTS.get(name, 6379), *command).stdout.strip()
@@ -54,9 +59,8 @@ class ComposeTest(Project):
             "num-slaves\n2\nnum-other-sentinels\n2" in self.cli(name, "sentinel", "master", "mymaster") for name in SENTINELS))
         self.assertEqual("OK", self.cli("server-1", "set", "kept", "yes"))
         wait_until("the replicas have the write", lambda: all(self.cli(name, "get", "kept") == "yes" for name in SERVERS))
-        metrics = f"http://{self.running['console'].address}:8080/metrics"
         wait_until("the console shows six nodes", lambda: 6 == sum(
-            line.startswith("redis_up{") and line.endswith(" 1.0") for line in attempt("curl", "-s", metrics).stdout.splitlines()))
+            line.startswith("redis_up{") and line.endswith(" 1.0") for line in self.metrics("console", "/data").splitlines()))
 
         self.stop("server-1", "console", how=signal.SIGKILL)
         wait_until("a replica is promoted", lambda: self.master() in SERVERS[1:])
@@ -86,7 +90,7 @@ class NodesTest(Project):
             self.assertNotIn(self.password, Path(f"/proc/{container.pid()}/cmdline").read_text())
         node = self.running["node-1"]
         wait_until("the cluster uses the secret", lambda: "records sealed" in node.log())
-        wait_until("the console replies", lambda: "redis_up{" in attempt("curl", "-s", f"http://{node.address}:8080/metrics").stdout)
+        wait_until("the console replies", lambda: "redis_up{" in self.metrics("node-1", "/data/console"))
 
         first = self.master()
         self.stop(first, how=signal.SIGKILL)

@@ -6,6 +6,7 @@ import dev.vedette.console.ConsoleVerticle;
 import dev.vedette.console.Logins;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.HostNode;
+import dev.vedette.console.settings.TrustedHosts;
 import dev.vedette.file.FileErrors;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.membership.HazelcastFile;
@@ -147,6 +148,13 @@ public final class ConsoleMain implements Callable<Integer> {
                         "Credentials per node, instead of --user and --password. Each line is 'TARGET [USER] PASSWORD', where TARGET is servers, sentinels or HOST:PORT.")
         @Nullable
         Path logins;
+
+        @Option(
+                names = "--trusted-host",
+                paramLabel = "HOST",
+                description =
+                        "Also send the credentials to servers and sentinels that are discovered on this host, *.DOMAIN or network, such as 10.0.0.0/24. Repeatable.")
+        List<String> trustedHosts = List.of();
 
         @Option(names = "--tls", description = "Connect to servers and sentinels over TLS.")
         boolean tls;
@@ -331,7 +339,7 @@ public final class ConsoleMain implements Callable<Integer> {
 
     /** Returns the console of the parsed flags, for {@code vedette node}. */
     ConsoleVerticle verticle(HostNode node, ServerLog ownLog) {
-        return new ConsoleVerticle(options(), encryption(), web.tlsReloadSeconds, node, ownLog);
+        return new ConsoleVerticle(options(), encryption(), web.tlsReloadSeconds, nodes.trustedHosts, node, ownLog);
     }
 
     private int setUser(ConsoleOptions options) {
@@ -378,6 +386,7 @@ public final class ConsoleMain implements Callable<Integer> {
                     .withWebhooks(outbound.webhooks)
                     .withOutboundCaFiles(outbound.caFiles)
                     .withNodeLogin(nodes.user, nodePassword());
+            nodes.trustedHosts.forEach(TrustedHosts::check);
             for (Path file : outbound.caFiles) {
                 TrustedCas.read(file);
             }
@@ -447,7 +456,7 @@ public final class ConsoleMain implements Callable<Integer> {
 
     private Future<?> deploy(Vertx vertx, ConsoleOptions options, ConsoleTls encryption) {
         NotifySocket supervisor = NotifySocket.of("auto", System.getenv(), log);
-        return vertx.deployVerticle(new ConsoleVerticle(options, encryption, web.tlsReloadSeconds, log))
+        return vertx.deployVerticle(new ConsoleVerticle(options, encryption, web.tlsReloadSeconds, nodes.trustedHosts, null, log))
                 .onSuccess(serving -> supervisor.ready())
                 .onFailure(failure -> {
                     log.log(Level.WARNING, String.valueOf(failure.getMessage()));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param usersFile null to use {@code console-users.conf} in the history file's directory
  * @param openId null to disable single sign-on
  * @param anonymous the role of users who are not logged in; null to deny them access
- * @param protectMetrics true to require a login for {@code /metrics}; health probes never need one
+ * @param protectMetrics true to require a login also on loopback, and for the summary that the console's own host may read
  */
 public record AccessOptions(
         @Nullable Path usersFile,

@@ -17,6 +17,7 @@ import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.HostNode;
 import dev.vedette.console.settings.HostedSettings;
+import dev.vedette.console.settings.TrustedHosts;
 import dev.vedette.console.shards.ClusterOperations;
 import dev.vedette.console.shell.Shell;
 import dev.vedette.console.show.ConsoleServer;
@@ -61,6 +62,7 @@ public final class ConsoleVerticle extends VerticleBase {
 
     private final ConsoleOptions options;
     private final ConsoleSettings settings;
+    private final TrustedHosts trusted;
     private final Predicate<String> isRemoved;
     private final ConsoleTls tls;
     private final int tlsReloadSeconds;
@@ -86,15 +88,19 @@ public final class ConsoleVerticle extends VerticleBase {
 
     /** Creates a console that checks its certificate files for changes at this interval; 0 disables the checks. */
     public ConsoleVerticle(ConsoleOptions options, ConsoleTls tls, int tlsReloadSeconds, System.Logger log) {
-        this(options, tls, tlsReloadSeconds, null, log);
+        this(options, tls, tlsReloadSeconds, List.of(), null, log);
     }
 
-    /** @param node the node in whose process the console runs, or null */
+    /**
+     * @param trustedHosts patterns for the hosts that receive the credentials, besides those in the options
+     * @param node the node in whose process the console runs, or null
+     */
     @ApiStatus.Internal
     public ConsoleVerticle(
-            ConsoleOptions options, ConsoleTls tls, int tlsReloadSeconds, @Nullable HostNode node, System.Logger log) {
+            ConsoleOptions options, ConsoleTls tls, int tlsReloadSeconds, List<String> trustedHosts, @Nullable HostNode node, System.Logger log) {
         this.options = options;
         this.settings = node == null ? options : new HostedSettings(options, node);
+        this.trusted = new TrustedHosts(trustedHosts, options);
         this.isRemoved = host -> node != null && node.hasRemoved(host);
         this.tls = tls;
         this.tlsReloadSeconds = tlsReloadSeconds;
@@ -126,6 +132,7 @@ public final class ConsoleVerticle extends VerticleBase {
         NodePoller polling = new NodePoller(
                 vertx,
                 settings,
+                trusted,
                 certificates,
                 status -> {
                     cluster.reported(status, NodeView.Via.POLL, System.currentTimeMillis());
@@ -151,7 +158,7 @@ public final class ConsoleVerticle extends VerticleBase {
                     showSoon();
                 },
                 cluster::memberListFailed);
-        Nodes nodes = new Nodes(vertx, settings, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
+        Nodes nodes = new Nodes(vertx, settings, trusted, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
         StateProbe stateProbe =
                 new StateProbe(calls, nodes, cluster, System::currentTimeMillis, certificates.nodes() != null);
         PauseProbe pauseProbe = new PauseProbe(nodes, cluster, System::currentTimeMillis);
@@ -166,6 +173,7 @@ public final class ConsoleVerticle extends VerticleBase {
         server = http;
 
         MemberBus.Subscription reports = bus.subscribe(NodeStatus.ADDRESS, NodeStatus.class, status -> {
+            trusted.add(status.node());
             cluster.reported(status, NodeView.Via.BUS, System.currentTimeMillis());
             showSoon();
         });
@@ -209,7 +217,7 @@ public final class ConsoleVerticle extends VerticleBase {
                         }
                         recordedRow = row;
                         DeploymentView view = cluster.view(System.currentTimeMillis());
-                        file.keep(view.failovers());
+                        file.keep(view.failovers(), view.nowMillis());
                         recorder.record(view);
                         stateProbe.run(view);
                         pauseProbe.run(view);

@@ -162,6 +162,7 @@ class AccessIT {
 
         start(new ConsoleOptions().withNodeLogin("", PASSWORD));
         assertEquals(200, status(to("/api/state").header("Via", "proxy")));
+        assertEquals(200, status(to("/metrics").header("Via", "proxy")));
         assertEquals(403, runAsStranger(to("/api/command")));
         assertEquals(403, status(to("/api/audit").header("Via", "proxy")));
         assertEquals(OS.LINUX.isCurrentOs() ? "administrator" : "viewer", role());
@@ -190,7 +191,7 @@ class AccessIT {
     }
 
     @Test
-    void withoutALoginOnlyThePageAndMonitoringAnswer() throws Exception {
+    void withoutALoginOnlyThePageAndTheProbesAnswer() throws Exception {
         start(withUsers());
         for (String path : List.of(
                 "state", "state/", "../api/state", "headline", "events", "history", "alerts", "audit", "users")) {
@@ -199,7 +200,10 @@ class AccessIT {
         assertEquals(401, post(to("/api/command"), JsonObject.of("node", NODE, "line", "PING")));
         assertEquals(401, status(to("/api/state").header("Authorization", "Basic !")));
         assertEquals(400, post(to("/api/login"), JsonObject.of("name", 1)));
-        for (String path : List.of("/", "/health", "/health/live", "/health/ready", "/metrics")) {
+        for (String path : List.of("/metrics", "/metrics/", "//metrics", "/%6detrics")) {
+            assertEquals(401, status(to(path)), path);
+        }
+        for (String path : List.of("/", "/health", "/health/live", "/health/ready")) {
             assertEquals(200, status(to(path)), path);
         }
     }
@@ -214,6 +218,7 @@ class AccessIT {
 
         start(new ConsoleOptions().withAccess(new AccessOptions(users(), null, Role.VIEWER, false)));
         assertEquals(200, status(to("/api/state")));
+        assertEquals(200, status(to("/metrics")));
         assertEquals(403, post(to("/api/command"), JsonObject.of("node", NODE, "line", "PING")));
     }
 

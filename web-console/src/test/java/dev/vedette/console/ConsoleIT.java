@@ -306,6 +306,40 @@ class ConsoleIT {
     }
 
     @Test
+    void aReportedAddressGetsThePasswordOnlyIfItsHostIsTrusted() throws Exception {
+        StringBuffer received = new StringBuffer();
+        int announced = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(bytes -> {
+                    received.append(bytes);
+                    socket.write("-NOAUTH Authentication required.\r\n");
+                }))
+                .listen(0, "127.0.0.2")
+                .await()
+                .actualPort();
+        String info = "# Replication\r\nrole:master\r\nconnected_slaves:1\r\nslave0:ip=127.0.0.2,port=" + announced
+                + ",state=online,offset=0,lag=0\r\n";
+        int port = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(bytes -> socket.write(
+                        bytes.toString().contains("INFO") ? "$" + info.length() + "\r\n" + info + "\r\n" : "+OK\r\n")))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        ConsoleOptions options = new ConsoleOptions()
+                .withPort(0)
+                .withPollMillis(100)
+                .withSentinels(List.of("127.0.0.1:" + port))
+                .withNodeLogin("", "hunter2");
+        console = deploy(options);
+
+        Eventually.match("it is polled", received::toString, bytes -> bytes.indexOf("INFO") < bytes.lastIndexOf("INFO"));
+        assertFalse(received.toString().contains("hunter2"), received.toString());
+
+        vertx.deployVerticle(new ConsoleVerticle(options, ConsoleTls.NONE, 0, List.of("127.0.0.0/30"), null, LOG))
+                .await();
+        Eventually.match("it gets the password", received::toString, bytes -> bytes.contains("hunter2"));
+    }
+
+    @Test
     void pollsNodesThatAreNoMembers() throws Exception {
         String info = "# Server\r\nredis_version:7.0.15\r\nredis_mode:standalone\r\n# Replication\r\nrole:master\r\n"
                 + "master_repl_offset:7\r\n";

@@ -66,9 +66,7 @@ final class LoginRoutes {
 
     void mount(Router router) {
         router.route("/api/*").handler(this::identify);
-        if (options.access().protectMetrics()) {
-            router.route("/metrics").handler(this::identify);
-        }
+        router.route("/metrics").handler(this::identify);
         router.get("/api/session").handler(this::session);
         router.post("/api/login")
                 .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))

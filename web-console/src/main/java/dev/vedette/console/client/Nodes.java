@@ -10,8 +10,10 @@ import dev.vedette.console.observe.NodeConnector;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
+import dev.vedette.console.settings.Credentials;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
+import dev.vedette.console.settings.TrustedHosts;
 import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -37,17 +39,20 @@ public final class Nodes {
 
     private final NodeConnector connector;
     private final ConsoleSettings options;
+    private final TrustedHosts trusted;
     private final Supplier<DeploymentView> cluster;
     private final NodeCalls calls;
 
     public Nodes(
             Vertx vertx,
             ConsoleSettings options,
+            TrustedHosts trusted,
             ConsoleCertificates tls,
             Supplier<DeploymentView> cluster,
             NodeCalls calls) {
         this.connector = new NodeConnector(vertx, tls);
         this.options = options;
+        this.trusted = trusted;
         this.cluster = cluster;
         this.calls = calls;
     }
@@ -111,14 +116,17 @@ public final class Nodes {
         return Future.succeededFuture();
     }
 
-    /**
-     * Like {@link #with(String, Function)}, but also accepts unknown addresses. The console's server password is sent
-     * to that address.
-     */
+    /** Like {@link #with(String, Function)}, but also accepts unknown addresses. */
     public <T> Future<T> withAny(String address, Function<NodeSession, Future<T>> work) {
+        NodeLogin login = trusted.includes(address) ? options.logins().at(address).getFirst() : Credentials.NONE;
         return find(address).filter(node -> node.via() != NodeView.Via.MENTION).isPresent()
                 ? with(address, work)
-                : use(connect(address, address, options.logins().at(address).getFirst()), work);
+                : use(connect(address, address, login), work);
+    }
+
+    /** Returns the hosts that receive the console's credentials. */
+    public TrustedHosts trusted() {
+        return trusted;
     }
 
     /** Returns the request's {@code db} parameter, or 0. */
@@ -132,6 +140,9 @@ public final class Nodes {
 
     /** Returns the console's credentials for a node. */
     public NodeLogin loginFor(NodeView node) {
+        if (!trusted.includes(node.address())) {
+            return Credentials.NONE;
+        }
         NodeLogins logins = options.logins();
         return Objects.requireNonNullElse(
                 logins.nodes().get(node.address()),

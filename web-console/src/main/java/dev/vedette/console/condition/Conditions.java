@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Evaluates all rules and sorts the conditions by severity, then by rule order. No node is reported as missing while the
@@ -55,16 +57,19 @@ public final class Conditions {
                     .filter(condition -> !suspectsWaitingMaster(condition, view))
                     .forEach(found::add);
         }
-        List<NodeView> refusing =
-                view.nodes().stream().filter(NodeView::refusesLogin).toList();
-        if (!refusing.isEmpty()) {
-            found.add(Condition.of(
-                    Severity.WARN,
-                    "login-refused",
-                    TextFormats.ids(refusing),
-                    "error",
-                    refusing.getFirst().problem()));
-        }
+        Map<Boolean, List<NodeView>> byTrust = view.nodes().stream()
+                .filter(NodeView::refusesLogin)
+                .collect(Collectors.partitioningBy(node -> !node.problem().equals(NodeView.UNTRUSTED)));
+        byTrust.forEach((trusted, refusing) -> {
+            if (!refusing.isEmpty()) {
+                found.add(Condition.of(
+                        Severity.WARN,
+                        trusted ? "login-refused" : "login-untrusted",
+                        TextFormats.ids(refusing),
+                        "error",
+                        refusing.getFirst().problem()));
+            }
+        });
         found.addAll(WriteRules.of(view));
         for (FamilyGroup group : groups) {
             if (found.stream()

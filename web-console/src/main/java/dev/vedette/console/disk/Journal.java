@@ -85,14 +85,23 @@ public final class Journal {
         long start = atMillis - atMillis % (keepMillis / SEGMENTS);
         Path file = directory.resolve(name + "-" + start + ".jsonl");
         if (!Files.exists(file)) {
-            for (Path expired : segments().headMap(start - keepMillis).values()) {
-                Files.deleteIfExists(expired);
-            }
+            deleteBefore(start - keepMillis);
         }
         for (JsonObject entry : entries) {
             new JsonLines(file).append(entry, false);
         }
         return file;
+    }
+
+    /** A file that cannot be deleted must not stop the appends. The next segment tries again. */
+    private void deleteBefore(long startMillis) throws IOException {
+        for (Path expired : segments().headMap(startMillis).values()) {
+            try {
+                Files.deleteIfExists(expired);
+            } catch (IOException e) {
+                log.log(System.Logger.Level.WARNING, "Cannot delete the expired history " + expired + ": " + e);
+            }
+        }
     }
 
     private NavigableMap<Long, Path> segments() throws IOException {

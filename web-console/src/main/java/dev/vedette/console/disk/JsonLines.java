@@ -6,10 +6,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
 /**
@@ -19,16 +21,33 @@ import java.util.function.Consumer;
 public record JsonLines(Path path) {
 
     /**
-     * Appends a line. Reopens the file each time, so it can be rotated by renaming.
+     * Appends a line. Reopens the file each time, so it can be rotated by renaming. After a failure the line is removed, if the
+     * disk allows that.
      *
      * @param sync whether to wait until the line is on disk
      */
     public void append(JsonObject entry, boolean sync) throws IOException {
         PrivateFiles.createFile(path);
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), sync ? "rwd" : "rw")) {
-            file.seek(Math.max(0, file.length() - 1));
-            boolean torn = file.length() > 0 && file.read() != '\n';
-            file.write(((torn ? "\n" : "") + entry.encode() + "\n").getBytes(StandardCharsets.UTF_8));
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            long end = file.size();
+            ByteBuffer last = ByteBuffer.allocate(1);
+            boolean torn = end > 0 && file.read(last, end - 1) == 1 && last.get(0) != '\n';
+            ByteBuffer line = StandardCharsets.UTF_8.encode((torn ? "\n" : "") + entry.encode() + "\n");
+            try {
+                while (line.hasRemaining()) {
+                    file.write(line, end + line.position());
+                }
+                if (sync) {
+                    file.force(false);
+                }
+            } catch (IOException failure) {
+                try {
+                    file.truncate(end);
+                } catch (IOException alsoFailed) {
+                    failure.addSuppressed(alsoFailed);
+                }
+                throw failure;
+            }
         }
     }
 

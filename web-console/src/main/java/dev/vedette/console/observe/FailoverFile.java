@@ -2,6 +2,7 @@ package dev.vedette.console.observe;
 
 import dev.vedette.file.AtomicFile;
 import dev.vedette.file.PrivateFiles;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -10,9 +11,12 @@ import java.util.List;
 
 /**
  * Persists the failover history across console restarts. The first I/O error is logged, and a failed write is
- * repeated at the next call. Runs on the console's event loop.
+ * repeated after a delay that doubles, up to a minute. Runs on the console's event loop.
  */
 public final class FailoverFile {
+
+    private static final long RETRY_MILLIS_MIN = 1000;
+    private static final long RETRY_MILLIS_MAX = 60_000;
 
     private final Vertx vertx;
     private final String path;
@@ -20,6 +24,10 @@ public final class FailoverFile {
     private List<FailoverRecord> kept = List.of();
     private boolean busy;
     private boolean warned;
+    private long attemptMillis;
+
+    /** 0 unless the last write failed. */
+    private long retryMillis;
 
     /**
      * Creates the store without accessing the file.
@@ -51,24 +59,33 @@ public final class FailoverFile {
         return kept;
     }
 
-    /** Writes the finished failovers in the background, if they have changed. */
-    public void keep(List<FailoverRecord> failovers) {
+    /** Writes the finished failovers in the background, if they have changed. The future never fails. */
+    public Future<?> keep(List<FailoverRecord> failovers, long nowMillis) {
         List<FailoverRecord> over = failovers.stream()
                 .filter(failover -> !failover.phase().isRunning())
                 .toList();
-        if (path.isEmpty() || busy || over.equals(kept)) {
-            return;
+        if (path.isEmpty() || busy || over.equals(kept) || Math.abs(nowMillis - attemptMillis) < retryMillis) {
+            return Future.succeededFuture();
         }
+        attemptMillis = nowMillis;
         busy = true;
         JsonArray json = new JsonArray();
         over.forEach(failover -> json.add(FailoverJson.of(failover)));
-        vertx.executeBlocking(() -> {
+        return vertx.executeBlocking(() -> {
                     AtomicFile.write(Path.of(path), json.toBuffer().getBytes());
                     return true;
                 })
-                .onSuccess(_ -> kept = over)
-                .onFailure(cause -> warnOnce("write", cause))
-                .onComplete(done -> busy = false);
+                .andThen(done -> {
+                    busy = false;
+                    if (done.succeeded()) {
+                        kept = over;
+                        retryMillis = 0;
+                    } else {
+                        retryMillis = Math.clamp(2 * retryMillis, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
+                        warnOnce("write", done.cause());
+                    }
+                })
+                .otherwiseEmpty();
     }
 
     private void warnOnce(String action, Throwable cause) {

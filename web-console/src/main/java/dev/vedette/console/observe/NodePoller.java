@@ -3,7 +3,9 @@ package dev.vedette.console.observe;
 import dev.vedette.client.Connection;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
+import dev.vedette.console.settings.Credentials;
 import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.console.settings.TrustedHosts;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.resp.Reply;
@@ -112,6 +114,10 @@ public final class NodePoller {
 
         private void failed(String problem) {
             closeLink();
+            if (NodeView.isRefusal(problem) && !trusted.includes(address)) {
+                onProblem.accept(address, NodeView.UNTRUSTED);
+                return;
+            }
             if (NodeView.isRefusal(problem)
                     && ++refusals < options.logins().at(address).size()) {
                 tryNextLogin(address);
@@ -190,6 +196,7 @@ public final class NodePoller {
 
     private final Vertx vertx;
     private final ConsoleSettings options;
+    private final TrustedHosts trusted;
     private final NodeConnector connector;
     private final Consumer<NodeStatus> onStatus;
     private final Consumer<SentinelEvent> onEvent;
@@ -215,12 +222,14 @@ public final class NodePoller {
     public NodePoller(
             Vertx vertx,
             ConsoleSettings options,
+            TrustedHosts trusted,
             ConsoleCertificates tls,
             Consumer<NodeStatus> onStatus,
             Consumer<SentinelEvent> onEvent,
             BiConsumer<String, String> onProblem) {
         this.vertx = vertx;
         this.options = options;
+        this.trusted = trusted;
         this.onStatus = onStatus;
         this.onEvent = onEvent;
         this.onProblem = onProblem;
@@ -303,6 +312,9 @@ public final class NodePoller {
     }
 
     private NodeLogin login(String address) {
+        if (!trusted.includes(address)) {
+            return Credentials.NONE;
+        }
         List<? extends NodeLogin> logins = options.logins().at(address);
         return logins.get(loginNumbers.getOrDefault(address, 0) % logins.size());
     }

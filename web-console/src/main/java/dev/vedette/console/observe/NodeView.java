@@ -91,6 +91,9 @@ public record NodeView(
         return info.number("cluster_enabled", 0) == 1;
     }
 
+    /** The problem of a node that requires a password, on a host to which the console sends none. */
+    public static final String UNTRUSTED = "NOAUTH The console sends its password only to trusted hosts.";
+
     /** Returns whether the node is reachable but rejects the console's credentials. */
     public boolean refusesLogin() {
         return silent && isRefusal(problem);

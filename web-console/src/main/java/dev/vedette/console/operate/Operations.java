@@ -146,6 +146,7 @@ public final class Operations {
         if (!ADDRESS.matcher(address).matches()) {
             throw new Refusal(400, Message.of("operation.bad-address"));
         }
+        nodes.trusted().add(address);
         return survey.newcomer(address)
                 .map(newcomer -> situation -> RoutinePlans.add(
                         situation, newcomer, nodes.isGuarded(newcomer.info().text("run_id"))));

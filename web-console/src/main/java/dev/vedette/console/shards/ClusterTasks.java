@@ -5,6 +5,7 @@ import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.shards.ClusterTools.Operation;
 import dev.vedette.console.shards.ClusterTools.Task;
 import dev.vedette.console.text.Message;
@@ -51,7 +52,25 @@ record ClusterTasks(
                         .resolve(BACKUP_NAME.format(Instant.now()))
                         .toString());
         };
-        return new Task(operation, bracketed(seed.address()), arguments, nodes.loginFor(seed), encryption);
+        if (operation == Operation.ADD_SHARD) {
+            arguments.forEach(nodes.trusted()::add);
+        }
+        NodeLogin login = nodes.loginFor(seed);
+        if (!login.password().isEmpty()) {
+            requireTrusted(seed);
+        }
+        return new Task(operation, bracketed(seed.address()), arguments, login, encryption);
+    }
+
+    /** A task logs in to every server of the cluster. */
+    private void requireTrusted(NodeView seed) {
+        List<String> others = nodes.shardMapOf(seed.id()).stream()
+                .flatMap(map -> map.ids())
+                .filter(id -> !nodes.trusted().includes(id))
+                .toList();
+        if (!others.isEmpty()) {
+            throw new Refusal(409, Message.of("shards.untrusted", "nodes", String.join(", ", others)));
+        }
     }
 
     Path backupDirectory() {

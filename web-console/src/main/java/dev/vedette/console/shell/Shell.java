@@ -11,6 +11,7 @@ import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.operate.RecoveryPreview;
+import dev.vedette.console.settings.Credentials;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
@@ -49,9 +50,6 @@ public final class Shell {
 
     private static final int REPLY_BYTES_MAX = 64 << 20;
     private static final int SETTINGS_LOOKED_UP_MAX = 16;
-
-    /** The credentials that the user entered. */
-    private record TypedLogin(String user, String password) implements NodeLogin {}
 
     private final Nodes nodes;
     private final NodeCalls calls;
@@ -260,7 +258,7 @@ public final class Shell {
     }
 
     private static NodeLogin typedLogin(ApiRequest request) {
-        return new TypedLogin(ByteText.encode(request.text("user")), ByteText.encode(request.text("password")));
+        return new Credentials(ByteText.encode(request.text("user")), ByteText.encode(request.text("password")));
     }
 
     private static Refusal unreachable(NodeView node, Throwable cause) {

@@ -131,9 +131,8 @@ public final class ConsoleServer {
 
     private void mountState(Router router, Api api) {
         router.get("/health").handler(this::health);
-        if (options.access().protectMetrics()) {
-            router.route("/metrics").handler(api.demand(Role.VIEWER));
-        } else {
+        router.route("/metrics").handler(api.demand(Role.VIEWER));
+        if (!options.access().protectMetrics()) {
             router.get("/api/state").handler(this::summaryForOwnHost);
         }
         router.route("/*").subRouter(ConsoleMonitoring.routes(vertx, cluster, tls::inUse, clock));
@@ -194,10 +193,7 @@ public final class ConsoleServer {
                         .put("browsers", browsers.count()));
     }
 
-    /**
-     * Serves a summary without a login to check scripts on the console's own host. It reveals little more than the
-     * public /metrics.
-     */
+    /** Serves a summary without a login to check scripts on the console's own host. */
     private void summaryForOwnHost(RoutingContext context) {
         boolean ownHost = AccessSetup.address(context).equals(options.host()) && !Addresses.isLoopback(options.host());
         if (Caller.of(context) == null && ownHost && !AccessSetup.isProxied(context)) {

@@ -19,6 +19,7 @@ import dev.vedette.console.observe.SentinelPoller;
 import dev.vedette.console.probe.StateProbe;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
+import dev.vedette.console.settings.TrustedHosts;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -60,9 +61,12 @@ public final class Reading {
     private Reading(Vertx vertx, ConsoleSettings settings, ConsoleCertificates tls, Set<String> seeds) {
         this.vertx = vertx;
         state = new DeploymentState(UNDECIDED_TICKS * TICK_MILLIS, now(), _ -> true);
+        // Like every Sentinel or cluster client, this follows the addresses that the seeds report.
+        TrustedHosts trusted = new TrustedHosts(List.of(TrustedHosts.ANY));
         poller = new NodePoller(
                 vertx,
                 settings,
+                trusted,
                 tls,
                 status -> {
                     answered.add(status.node());
@@ -74,7 +78,7 @@ public final class Reading {
                     state.unreachable(address, problem, now());
                 });
         calls = new NodeCalls(MemberBus.of(vertx), poller, settings.commandTimeoutMillis());
-        nodes = new Nodes(vertx, settings, tls, this::view, calls);
+        nodes = new Nodes(vertx, settings, trusted, tls, this::view, calls);
         sentinels = new SentinelPoller(
                 calls,
                 settings.logins()::sentinels,

@@ -2,6 +2,7 @@ package dev.vedette.console.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,17 @@ class JsonLinesTest {
     @TempDir
     Path home;
 
-    /** An append bypasses the faulty file system, so this test tears it by hand. */
+    /** The audit log's appends. A failed one must leave no entry, because its command does not run. */
+    @Test
+    void aSyncedAppendSurvivesEveryDiskFault() throws IOException {
+        StoredFileContract.check(
+                home,
+                (directory, version) ->
+                        new JsonLines(directory.resolve("audit")).append(JsonObject.of("number", version), true),
+                directory -> read(directory.resolve("audit")));
+    }
+
+    /** As a crash tears it. */
     @Test
     void aTornAppendLosesNoOtherEntry() throws IOException {
         Path file = home.resolve("journal");

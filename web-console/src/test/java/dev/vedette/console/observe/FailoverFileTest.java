@@ -3,10 +3,8 @@ package dev.vedette.console.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.console.text.Message;
-import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.testkit.filesystem.StoredFileContract;
-import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -22,23 +20,23 @@ import org.junit.jupiter.api.io.TempDir;
 class FailoverFileTest {
 
     @Test
-    void aFailedWriteIsRepeatedOnceTheDiskWorks(Vertx vertx, @TempDir Path home) throws IOException {
+    void aFailedWriteIsRepeatedAfterAGrowingDelay(Vertx vertx, @TempDir Path home) throws IOException {
         Path directory = home.resolve("missing");
         String path = directory.resolve("history.json").toString();
         RecordingLog log = new RecordingLog();
         FailoverFile file = new FailoverFile(vertx, path, log);
         List<FailoverRecord> failovers = List.of(new FailoverRecord(
                 1, "m", "a", "b", "s", FailoverRecord.Phase.DONE, Map.of(), 1, 2, Message.NONE, 1, 0, List.of()));
-        Context console = vertx.getOrCreateContext();
-        console.runOnContext(_ -> file.keep(failovers));
+        file.keep(failovers, 0).await();
         log.await("Cannot write the failover history");
+        file.keep(failovers, 1000).await();
 
         Files.createDirectory(directory);
+        file.keep(failovers, 2999).await();
+        assertEquals(0, new FailoverFile(vertx, path, log).read().size());
+        file.keep(failovers, 3000).await();
 
-        Eventually.equal("the stored failovers", 1, () -> {
-            console.runOnContext(_ -> file.keep(failovers));
-            return new FailoverFile(vertx, path, log).read().size();
-        });
+        assertEquals(1, new FailoverFile(vertx, path, log).read().size());
         assertEquals(List.of(), StoredFileContract.exposed(directory));
     }
 }
