@@ -14,6 +14,7 @@ import {live, onChange, start} from './live.js';
 import {Account, Login} from './login.js';
 import {PAGES} from './operating/pages.js';
 import {Overview} from './overview.js';
+import {refuseSeveralLines} from './paste.js';
 import {go, route} from './route.js';
 import {hasRole, may, session} from './session.js';
 import {Shell} from './shell.js';
@@ -138,3 +139,4 @@ if (session.role) {
 } else {
   document.title = `⚫ ${t('ui.log-in')} · Vedette`;
 }
+refuseSeveralLines();

@@ -21,7 +21,7 @@ const COLUMNS = [
   {id: 'user', name: t('ui.user'), value: entry => (entry.subject ? `${entry.user} (${entry.subject})` : entry.user || t('ui.not-logged-in'))},
   {id: 'from', name: t('ui.from'), value: entry => entry.from},
   {id: 'node', name: t('ui.node'), value: entry => entry.node},
-  {id: 'action', name: t('ui.action'), kind: 'prose', value: entry => entry.action, cell: entry => (entry.node ? h('code', null, entry.action) : localized(entry, 'action'))},
+  {id: 'action', name: t('ui.action'), kind: 'prose', value: entry => entry.action, cell: entry => (entry.node ? h('code', {class: 'long', tabIndex: entry.action.length > 100 ? 0 : undefined}, entry.action) : localized(entry, 'action'))},
   {id: 'outcome', name: t('ui.outcome'), value: entry => entry.outcome, cell: outcome},
 ];
 

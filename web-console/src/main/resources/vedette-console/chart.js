@@ -1,15 +1,17 @@
 // One line chart over time, with a mark for each failover.
 import {t} from './i18n.js';
-import {clock, day, minute, moment} from './words.js';
+import {clock, date, day, fineClock, fineMoment, isThisYear, minute, moment} from './words.js';
 
 const {h} = window.preact;
 const {useEffect, useRef, useState} = window.preactHooks;
 
-const TICK_SECONDS = [5, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600];
+const TICK_SECONDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600];
 const TICKS_MAX = 5;
 const DAY_MILLIS = 86_400_000;
 /** A shorter drag is a click. */
 const DRAG_PIXELS_MIN = 8;
+/** Up to this many samples are marked with dots. */
+const DOTS_MAX = 60;
 
 function colour(name) {
   const probe = document.createElement('span');
@@ -48,7 +50,7 @@ function roundTicks(axis) {
 }
 
 /** lines are {label, colour, latest, data}; marks are times, oldest first. To follow a change of colours, give it another key. */
-export function LineChart({id, title, format, binary, max, fromZero = true, fractions, lines, marks, from, to, onZoom, empty}) {
+export function LineChart({id, title, format, binary, max, fromZero = true, fractions, samples, lines, marks, from, to, onZoom, empty}) {
   const [drag, setDrag] = useState(null);
   const canvas = useRef(null);
   const chart = useRef(null);
@@ -58,7 +60,8 @@ export function LineChart({id, title, format, binary, max, fromZero = true, frac
     const [text, line, alert] = ['soft', 'line', 'alert'].map(colour);
     window.Chart.defaults.font.family = getComputedStyle(document.body).fontFamily;
     const time = function (at) {
-      if (this.max - this.min > TICKS_MAX * 1000 * TICK_SECONDS.at(-1)) return day(at);
+      if (this.max - this.min > TICKS_MAX * 1000 * TICK_SECONDS.at(-1)) return isThisYear(this.min) && isThisYear(this.max) ? day(at) : date(at);
+      if (this.max - this.min <= TICKS_MAX * 500) return fineClock(at);
       return this.max - this.min <= 150_000 ? clock(at) : minute(at);
     };
     chart.current = new window.Chart(canvas.current, {
@@ -76,7 +79,7 @@ export function LineChart({id, title, format, binary, max, fromZero = true, frac
         },
         plugins: {
           legend: false,
-          tooltip: {callbacks: {title: items => moment(items[0].parsed.x), label: item => `${item.dataset.label}: ${format(item.parsed.y)}`}},
+          tooltip: {callbacks: {title: items => (fractions ? fineMoment : moment)(items[0].parsed.x), label: item => `${item.dataset.label}: ${format(item.parsed.y)}`}},
         },
       },
     });
@@ -90,8 +93,8 @@ export function LineChart({id, title, format, binary, max, fromZero = true, frac
       options.scales.y.ticks.stepSize = 2 ** Math.ceil(Math.log2(peak / 4));
     }
     data.datasets = lines.map((line, i) =>
-      Object.assign(data.datasets[i] || {}, {label: line.label, data: line.data, pointRadius: line.data.length === 1 ? 3 : 0, borderColor: line.colour,
-        backgroundColor: lines.length === 1 ? `${line.colour}22` : line.colour, fill: lines.length === 1 ? 'start' : false}));
+      Object.assign(data.datasets[i] || {}, {label: line.label, data: line.data, pointRadius: line.data.length <= (samples ? DOTS_MAX : 1) ? 3 : 0, borderColor: line.colour,
+        pointBackgroundColor: line.colour, backgroundColor: lines.length === 1 ? `${line.colour}22` : line.colour, fill: lines.length === 1 ? 'start' : false}));
     chart.current.update('none');
   }, [lines, from, to]);
   const pixel = event => event.clientX - canvas.current.getBoundingClientRect().left;

@@ -15,14 +15,12 @@ import {ago, bytes, count, SERIES_COLOURS} from './words.js';
 /** @typedef {Shard & {colour: string, memory: number, ops: number, keys: number}} ShardRow */
 
 const SLOTS = 16384;
-const RANGES_SHOWN_MAX = 3;
 
 /** @type {Record<string, [string, string]>} */
 const STATES = {ok: ['ok', t('ui.serving')], fail: ['alert', t('ui.down')], unknown: ['off', t('ui.unknown')]};
 
 /** @param {[number, number][]} ranges */
-const rangesText = ranges => ranges.slice(0, RANGES_SHOWN_MAX).map(([first, last]) => (first === last ? first : `${first}–${last}`)).join(', ')
-  + (ranges.length > RANGES_SHOWN_MAX ? ', …' : '');
+const rangesText = ranges => ranges.map(([first, last]) => (first === last ? first : `${first}–${last}`)).join(', ');
 
 /**
  * @param {Migration} migration
@@ -72,7 +70,7 @@ export function ClusterCard({state, cluster}) {
       [t('ui.shard'), (/** @type {ShardRow} */ row) =>
         [h('i', {class: 'swatch', style: {background: row.colour}}), h('a', {href: href('overview', row.master)}, row.master || '–')], 'lead'],
       [t('ui.state'), health],
-      [t('ui.slots'), (/** @type {ShardRow} */ row) => [count(row.slotCount), ' ', h('span', {class: 'hint'}, rangesText(row.slots))]],
+      [t('ui.slots'), (/** @type {ShardRow} */ row) => [count(row.slotCount), ' ', h('span', {class: 'hint ranges', tabIndex: row.slots.length > 3 ? 0 : undefined}, rangesText(row.slots))]],
       shards.some(zones) && [t('ui.zones'), zones],
       [t('ui.replicas'), replicas, 'num'],
       [t('ui.keys'), (/** @type {ShardRow} */ row) => count(row.keys), 'num'],

@@ -1,14 +1,14 @@
 // Everything that the sentinels said and the console saw lately, latest first.
 import {localized, t} from './i18n.js';
 import {Table, useSearch} from './table.js';
-import {fineClock, moment} from './words.js';
+import {fineMoment, moment} from './words.js';
 
 const {h} = window.preact;
 const {useMemo, useState} = window.preactHooks;
 
 const COLUMNS = [
   {id: 'at', name: t('ui.time'), kind: 'time', value: e => e.seq,
-    cell: e => h('time', {title: t('ui.sender-s-clock-time', {time: moment(e.sent)})}, fineClock(e.at))},
+    cell: e => h('time', {title: t('ui.sender-s-clock-time', {time: moment(e.sent)})}, fineMoment(e.at))},
   {id: 'source', name: t('ui.from'), value: e => (e.source === 'console' ? t('ui.console') : e.source)},
   {id: 'type', name: t('ui.event'), value: e => e.type, cell: e => h('code', {class: 'type'}, e.type)},
   {id: 'meaning', name: t('ui.meaning'), kind: 'prose', value: e => localized(e, 'meaning')},

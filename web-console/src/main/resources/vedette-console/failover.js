@@ -1,7 +1,7 @@
 // The story of a failover: its steps with their times, and all that was said.
 import {localized, t} from './i18n.js';
 import {now} from './live.js';
-import {count, fineClock, moment, seconds} from './words.js';
+import {count, fineMoment, moment, seconds} from './words.js';
 
 const {h} = window.preact;
 const {useEffect, useRef, useState} = window.preactHooks;
@@ -54,7 +54,7 @@ function Timeline({failover}) {
     class: 'timeline', ref: list, tabIndex: 0, 'aria-label': t('ui.events-failover-oldest-first'),
     onScroll: e => { follow.current = e.target.scrollTop + e.target.clientHeight > e.target.scrollHeight - 30; },
   }, failover.events.map(event => h('li', {key: event.seq, class: event.source === 'console' ? 'seen' : 'said', 'data-type': event.type},
-    h('time', {title: fineClock(event.at)}, `+${seconds(event.at - failover.started)}`),
+    h('time', {title: fineMoment(event.at)}, `+${seconds(event.at - failover.started)}`),
     h('div', null,
       h('p', null, h('code', {class: 'type'}, event.type), ' ', localized(event, 'meaning')),
       h('p', {class: 'raw'}, event.source === 'console' ? t('ui.detected-by-console') : `${event.source}: ${event.text}`)))));

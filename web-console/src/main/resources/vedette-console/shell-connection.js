@@ -1,5 +1,5 @@
 // The shell's connection to one node. It stays open while the user visits other pages.
-import {post} from './api.js';
+import {post, write} from './api.js';
 
 /** @typedef {{user: string, password: string}} Login */
 /** @typedef {{id: string, db: number, transaction: boolean, queued: number, open: boolean}} Session */
@@ -48,7 +48,7 @@ export class ShellConnection {
     // Without its session the command would run in database 0 and outside the transaction.
     if (!this.session && this.status !== 'bus') throw new Error(this.problem);
     try {
-      const answer = await post('api/command', {node: this.node, session: this.session?.id, line, agreed, ask: true, ...this.login});
+      const answer = await write('api/command', {node: this.node, session: this.session?.id, line, agreed, ask: true, ...this.login});
       if (answer.session) this.#update(answer.session);
       return answer;
     } catch (error) {

@@ -1,6 +1,8 @@
 // A small redis-cli: a command, a node, the answer.
+import {confirm} from './confirm.js';
 import {localized, t} from './i18n.js';
 import {candidates} from './operating/candidates.js';
+import {commandLines, severalLines} from './paste.js';
 import {ShellConnection} from './shell-connection.js';
 import {commandOf, suggestions, Suggestions, Syntax, useCommands} from './shell-help.js';
 import {sendFollowing} from './shell-redirects.js';
@@ -12,7 +14,7 @@ const {useEffect, useRef, useState} = window.preactHooks;
 const ENTRIES_MAX = 100;
 // Kept while the page lives, so that looking at another view loses nothing. The node stays until the user takes another:
 // a prompt that moves by itself would send what is half typed to the wrong place.
-const kept = {entries: [], lines: [], node: '', role: '', connection: null, moved: null};
+const kept = {entries: [], count: 0, lines: [], node: '', role: '', connection: null, moved: null};
 
 addEventListener('pagehide', () => kept.connection?.close());
 
@@ -71,6 +73,7 @@ export function Shell({state, chosen, onChoose}) {
   const [password, setPassword] = useState('');
   const [busy, setBusy] = useState(false);
   const [asked, setAsked] = useState(null);
+  const [queue, setQueue] = useState([]);
   const [active, setActive] = useState(-1);
   const [completing, setCompleting] = useState(false);
   const [, redraw] = useState();
@@ -98,25 +101,54 @@ export function Shell({state, chosen, onChoose}) {
   };
   useEffect(() => setAsked(null), [target]);
   const add = entry => {
-    kept.entries = [...kept.entries, entry].slice(-ENTRIES_MAX);
+    kept.entries = [...kept.entries, {...entry, id: kept.count++}].slice(-ENTRIES_MAX);
     setEntries(kept.entries);
   };
-  const send = async (text, agreed) => {
+  const skip = lines => lines.length > 0 && add({prompt: promptOf(connection), line: lines.join('\n'), text: t('ui.not-sent'), failed: true});
+  /** rest: the pasted commands that follow this one. */
+  const send = async (text, agreed, rest = []) => {
     setBusy(true);
+    setQueue([]);
     setAsked(null);
-    const entry = {at: Date.now(), prompt: promptOf(connection), line: text};
+    const entry = {prompt: promptOf(connection), line: text};
     try {
       const answer = await sendFollowing(connection, text, agreed, id => nodes.some(n => n.id === id));
       if (answer.moved && input.current && kept.connection === connection) {
         kept.moved = answer.moved;
         onChoose(answer.moved.node);
       } else answer.moved?.close();
-      if (answer.question !== undefined) setAsked({...answer, line: text});
-      else add({...entry, text: answer.text, isError: answer.isError, millis: answer.millis});
+      if (answer.question !== undefined) setAsked({...answer, line: text, rest});
+      else {
+        add({...entry, text: answer.text, isError: answer.isError, millis: answer.millis});
+        if (answer.isError || !input.current) skip(rest);
+        else setQueue(rest.map(next => ({line: next, node: answer.moved?.node ?? target})));
+      }
     } catch (e) {
       add({...entry, text: e.message, failed: true});
+      skip(rest);
     }
     setBusy(false);
+  };
+  // A pasted command follows its predecessor to the node of a redirection, but not to one that the user has chosen meanwhile.
+  useEffect(() => {
+    if (queue.length === 0 || busy || kept.moved) return;
+    const [first, ...rest] = queue.map(next => next.line);
+    if (usable && queue[0].node === target) send(first, undefined, rest);
+    else {
+      skip([first, ...rest]);
+      setQueue([]);
+    }
+  }, [queue, busy, target]);
+  const paste = async event => {
+    const text = severalLines(event);
+    if (text === undefined || !usable || busy || asked) return;
+    event.preventDefault();
+    const {selectionStart, selectionEnd} = input.current;
+    const lines = commandLines(line.slice(0, selectionStart) + text + line.slice(selectionEnd));
+    if (lines.length === 0) return;
+    if (!await confirm({title: t('ui.run-pasted', {node: target}), text: t('ui.run-pasted-hint'), commands: lines})) return;
+    type('');
+    setQueue(lines.map(next => ({line: next, node: target})));
   };
   const run = event => {
     event.preventDefault();
@@ -133,7 +165,8 @@ export function Shell({state, chosen, onChoose}) {
     send(typed);
   };
   const dismiss = () => {
-    type(asked.line);
+    type(asked.line.includes('\n') ? '' : asked.line);
+    skip(asked.rest);
     setAsked(null);
     input.current.focus();
   };
@@ -169,7 +202,7 @@ export function Shell({state, chosen, onChoose}) {
     h('div', {class: 'output', ref: output, role: 'log', tabIndex: 0, 'aria-label': t('ui.replies'), id: 'shell-output'},
       entries.length === 0 && h('p', {class: 'hint'},
         t('ui.type-command-such-as')),
-      entries.map(e => h('div', {class: 'entry', key: e.at},
+      entries.map(e => h('div', {class: 'entry', key: e.id},
         h('div', {class: 'prompt'}, h('span', {class: 'where'}, `${e.prompt} `), e.line, e.millis !== undefined && h('span', {class: 'took'}, `${e.millis} ms`)),
         h('pre', {class: e.failed || e.isError ? 'bad' : ''}, e.text)))),
     role !== kept.role && kept.role && h('p', {class: 'notice', id: 'shell-role', role: 'status'},
@@ -181,7 +214,7 @@ export function Shell({state, chosen, onChoose}) {
     connection?.status === 'bus' && h('p', {class: 'notice', id: 'shell-bus'},
       t('ui.there-no-direct-connection')),
     asked && h(Question, {text: localized(asked, 'question'), copies: asked.candidates, onNo: dismiss, onYes: () => {
-      send(asked.line, asked.question);
+      send(asked.line, asked.question, asked.rest);
       input.current.focus();
     }}),
     h('form', {onSubmit: run},
@@ -190,7 +223,7 @@ export function Shell({state, chosen, onChoose}) {
       h('input', {id: 'shell-line', ref: input, value: line, autocomplete: 'off', autocapitalize: 'off', spellcheck: false, disabled: !node,
         role: 'combobox', 'aria-autocomplete': 'list', 'aria-controls': 'shell-suggestions', 'aria-expanded': choices.length > 0,
         'aria-activedescendant': active >= 0 ? `suggestion-${active}` : undefined, 'aria-describedby': 'shell-syntax',
-        onInput: e => type(e.target.value, true), onKeyDown: onKey, onBlur: () => setCompleting(false)}),
+        onInput: e => type(e.target.value, true), onKeyDown: onKey, onPaste: paste, onDrop: paste, onBlur: () => setCompleting(false)}),
       h('button', {type: 'submit', class: 'primary', disabled: busy || !usable || asked !== null}, busy ? t('ui.running') : t('ui.run'))),
     h(Syntax, {command: commandOf(commands, choices[active]?.line ?? line)}));
 }

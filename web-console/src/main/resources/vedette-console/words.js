@@ -50,10 +50,21 @@ export const minute = millis => clock(millis).slice(0, 5);
 
 const DAY = new Intl.DateTimeFormat(language === 'zh' ? 'zh-CN' : 'en-GB', {month: 'short', day: 'numeric'});
 
-/** 24 Dec 14:03:07. */
-export const moment = millis => `${DAY.format(millis)} ${clock(millis)}`;
+const DATE = new Intl.DateTimeFormat(language === 'zh' ? 'zh-CN' : 'en-GB', {year: 'numeric', month: 'short', day: 'numeric'});
 
-export const day = millis => DAY.format(millis);
+/** 24 Dec 2026. */
+export const date = millis => DATE.format(millis);
+
+export const isThisYear = millis => new Date(millis).getFullYear() === new Date().getFullYear();
+
+/** 24 Dec, with the year unless it is the current one. */
+export const day = millis => (isThisYear(millis) ? DAY : DATE).format(millis);
+
+/** 24 Dec 14:03:07. */
+export const moment = millis => `${day(millis)} ${clock(millis)}`;
+
+/** 24 Dec 14:03:07.123. */
+export const fineMoment = millis => `${day(millis)} ${fineClock(millis)}`;
 
 /** Worst first. */
 export const LEVELS = ['alert', 'warn', 'unknown', 'info', 'ok'];

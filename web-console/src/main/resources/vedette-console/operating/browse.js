@@ -55,7 +55,7 @@ export const Browse = memo(({id, reader, master, cluster, seed, shards, name, ..
   const {keys, prefixes} = scan.result;
 
   async function change(request) {
-    const done = await edit({node: seed ?? master, anyShard: Boolean(cluster) && request.action === 'create', db, ...request});
+    const done = await edit({node: seed ?? master, anyShard: Boolean(cluster) && request.action === 'create', db, ...request}, setLastEdit);
     if (!done) return;
     if (done.key !== request.key && request.action !== 'create') keys.delete(request.key);
     setLastEdit(done);

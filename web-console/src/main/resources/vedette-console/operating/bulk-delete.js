@@ -1,10 +1,11 @@
 // Deletes the keys that match a filter. It deletes exactly the previewed keys, never those that were created afterwards.
-import {post} from '../api.js';
+import {write} from '../api.js';
 import {modal} from '../confirm.js';
 import {t} from '../i18n.js';
 import {icon} from '../icons.js';
 import {h, useRef, useState} from '../preact.js';
 import {bytes, count} from '../words.js';
+import {reportLateWrite} from './late-write.js';
 import {data, facts, hint, problem, scanStatus, table, typeBadge} from './parts.js';
 import {useAction, useScan} from './requests.js';
 
@@ -31,7 +32,7 @@ function* batches(keys) {
   if (batch.length > 0) yield batch;
 }
 
-/** @param {{filter: Filter, close: () => void, onDeleted: () => void}} props */
+/** @param {{filter: Filter, close: () => void, onDeleted: (running?: Promise<number>) => void}} props */
 function BulkDelete({filter, close, onDeleted}) {
   const {nodes, db, prefix, type} = filter;
   const match = filter.match || '*';
@@ -46,16 +47,24 @@ function BulkDelete({filter, close, onDeleted}) {
   const closer = useRef(/** @type {HTMLElement | null} */ (null));
   /** @type {Key[]} */
   const keys = [...scan.result.values()];
-  const start = () => deleting.run(async (/** @type {AbortSignal} */ signal) => {
-    closer.current?.focus();
-    setDeleted(0);
-    onDeleted();
+  /** Closing the dialog stops it after the current batch. */
+  const deleteAll = async (/** @type {AbortSignal} */ signal) => {
+    let total = 0;
     for (const node of nodes) {
       for (const batch of batches(keys.filter(row => row.node === node).map(row => row.key))) {
-        const answer = await post('api/keys/delete', {node, db, keys: batch}, signal);
-        setDeleted(before => before + answer.deleted);
+        if (signal.aborted) return total;
+        total += (await write('api/keys/delete', {node, db, keys: batch, pattern: prefix + match, type})).deleted;
+        setDeleted(total);
       }
     }
+    return total;
+  };
+  const start = () => deleting.run((/** @type {AbortSignal} */ signal) => {
+    closer.current?.focus();
+    setDeleted(0);
+    const running = deleteAll(signal);
+    onDeleted(running);
+    return running.finally(() => onDeleted());
   });
   const totals = {n: count(keys.length), size: bytes(keys.reduce((sum, row) => sum + Math.max(0, row.bytes), 0))};
   const previewing = deleted === undefined;
@@ -86,6 +95,12 @@ function BulkDelete({filter, close, onDeleted}) {
  */
 export async function bulkDelete(filter) {
   let started = false;
-  await modal('bulk-delete', t('ui.delete-matching-keys'), (/** @type {() => void} */ close) => h(BulkDelete, {filter, close, onDeleted: () => { started = true; }}));
+  const state = /** @type {{running?: Promise<number>}} */ ({});
+  const onDeleted = (/** @type {Promise<number> | undefined} */ running) => {
+    started = true;
+    state.running = running;
+  };
+  await modal('bulk-delete', t('ui.delete-matching-keys'), (/** @type {() => void} */ close) => h(BulkDelete, {filter, close, onDeleted}));
+  if (state.running) reportLateWrite(filter.prefix + (filter.match || '*'), state.running.then(n => t('ui.deleted-n-keys', {n: count(n)})));
   return started;
 }

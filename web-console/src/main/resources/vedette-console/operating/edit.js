@@ -1,8 +1,9 @@
 // The dialog that changes a key. It writes to the master that it names, or not at all.
-import {post} from '../api.js';
+import {post, write} from '../api.js';
 import {modal} from '../confirm.js';
 import {t} from '../i18n.js';
 import {asLiteral, escapeLiteral} from './formats.js';
+import {reportLateWrite} from './late-write.js';
 import {data, form, hint, input, JSON_TYPE, problem, select, typeOptions} from './parts.js';
 import {useAction} from './requests.js';
 
@@ -64,15 +65,17 @@ function fields(draft, set) {
   }
 }
 
-function Edit({request, close}) {
+function Edit({request, close, writing}) {
   const [draft, setDraft] = useState(() => firstDraft(request));
   const set = name => value => setDraft(before => ({...before, [name]: value}));
   const saving = useAction();
   const destroys = ['remove', 'delete'].includes(draft.action);
-  const save = () => saving.run(async () => {
+  const save = () => saving.run(async signal => {
     const change = draft.escapes ? draft : {...draft, ...converted(draft, escapeLiteral)};
-    const {node} = draft.anyShard ? await post('api/keys/owner', {node: draft.node, key: change.key}) : draft;
-    const {sent} = await post('api/keys/edit', {...change, node});
+    const {node} = draft.anyShard ? await post('api/keys/owner', {node: draft.node, key: change.key}, signal) : draft;
+    writing.key = change.key;
+    writing.reply = write('api/keys/edit', {...change, node});
+    const {sent} = await writing.reply.finally(() => delete writing.reply);
     const key = draft.action === 'rename' ? change.name : change.key;
     close({sent, at: Date.now(), key: draft.action === 'delete' ? null : key});
   });
@@ -83,11 +86,22 @@ function Edit({request, close}) {
       h('input', {type: 'checkbox', id: 'edit-escapes', checked: draft.escapes, disabled: draft.binary, onChange: e => set('escapes')(e.target.checked)}),
       t('ui.read-escapes-as-bytes', {escape: '\\xHH'})),
     hint(draft.anyShard ? t('ui.applies-to-owner') : t('ui.applies-database-db-on', {node: draft.node, db: draft.db || 0})),
-    problem(saving.error),
+    saving.busy ? h('p', {class: 'notice delayed', role: 'status'}, t('ui.write-still-pending')) : problem(saving.error),
     h('div', {class: 'buttons'},
-      h('button', {type: 'button', id: 'edit-cancel', autofocus: destroys, onClick: () => close()}, t('ui.cancel')),
+      h('button', {type: 'button', id: 'edit-cancel', autofocus: destroys, onClick: () => close()}, saving.busy ? t('ui.close') : t('ui.cancel')),
       h('button', {id: 'edit-save', class: destroys ? 'harm' : 'primary'}, destroys ? TITLES[draft.action] : t('ui.save'))));
 }
 
-/** Resolves to the command sent and the key's name afterwards (null if deleted); to undefined if cancelled. */
-export const edit = request => modal('edit', TITLES[request.action], close => h(Edit, {request, close}));
+/**
+ * Resolves to the command sent and the key's name afterwards (null if deleted); to undefined if closed.
+ * onLateWrite receives the command of a write that succeeds after the dialog was closed.
+ */
+export async function edit(request, onLateWrite) {
+  const writing = {};
+  const done = await modal('edit', TITLES[request.action], close => h(Edit, {request, close, writing}));
+  if (writing.reply) reportLateWrite(writing.key, writing.reply.then(answer => {
+    onLateWrite({...answer, at: Date.now()});
+    return t('ui.write-applied');
+  }));
+  return done;
+}

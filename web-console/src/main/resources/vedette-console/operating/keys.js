@@ -83,6 +83,7 @@ function Keys({state, id, family, query}) {
         && select(t('ui.read-from'), reader, from => move({from, key: query.get('key')}), serversOf(state, family).map(n => [n.id, nodeName(n)]), 'reader')),
     tabs(t('ui.keys'), view, VIEWS.map(([each, name]) => [each, name, keysHref(id, {...place, view: each, match: '', type: ''})])),
     view !== 'traffic' && panel('key-filters', '', h(PrefixForm, {place, move, filters: view === ''}), place.prefix && breadcrumbs(id, place)),
+    all && cluster.migrations.length > 0 && h('p', {class: 'notice', id: 'keys-moving'}, t('ui.keys-moving')),
     view === '' && h(Browse, {key: db, id, reader, master, cluster, seed: masters[0], shards: all ? masters.join(' ') : '', name: query.get('key'), ...place}),
     view === 'usage' && h(Usage, {id, readers, place, databases: [{db, keys: sizes.get(db)}]}),
     view === 'hottest' && h(Hottest, {key: `${master} ${db} ${place.prefix}`, id, master, place}),

@@ -44,10 +44,7 @@ export const problem = error => error && h('p', {class: 'failure', role: 'alert'
 /** What stands in for an answer that is not there. */
 export const pending = ({answer, error}) => problem(error) || (!answer && hint(t('ui.loading')));
 
-/** The title of an edit's script is enough to identify it. */
-const SCRIPT = /^(EVAL "--\[\[ .*? \]\])[^"]*"/;
-
-export const sent = answer => answer?.sent && h('p', {class: 'sent hint', role: 'status'}, t('ui.sent-label'), ' ', data(answer.sent.replace(SCRIPT, '$1 …"')));
+export const sent = answer => answer?.sent && h('p', {class: 'sent hint', role: 'status'}, t('ui.sent-label'), ' ', data(answer.sent));
 
 export const refresh = ({reload}) => h('button', {type: 'button', class: 'refresh', onClick: reload}, icon('refresh'), t('ui.refresh'));
 

@@ -2,7 +2,7 @@
 import {LineChart} from '../chart.js';
 import {t} from '../i18n.js';
 import {h} from '../preact.js';
-import {count, SERIES_COLOURS} from '../words.js';
+import {count, fineMoment, SERIES_COLOURS} from '../words.js';
 import {data, facts, hint, table, timeToLive} from './parts.js';
 
 /**
@@ -23,21 +23,22 @@ import {data, facts, hint, table, timeToLive} from './parts.js';
 /** The largest timestamp of a Date. */
 const DATE_MAX = 8.64e15;
 
-const shown = (/** @type {number} */ value) => (Number.isFinite(value) ? String(Number(value.toPrecision(6))) : '–');
+/** The shortest digits that identify the double, as the server prints them. */
+const shown = (/** @type {number} */ value) => String(value);
 
 const column = (/** @type {string} */ heading, /** @type {number} */ index) => [heading, (/** @type {string[]} */ row) => data(row[index])];
 
 /** @param {Series} series @param {(range?: Range) => void} zoom */
 function chart({points, from, to, bucketMillis}, zoom) {
   if (to > DATE_MAX) return hint(t('ui.series-no-dates'));
-  const line = points.map(([time, value]) => ({x: Number(time), y: Number(value)}));
+  const line = points.map(([time, value]) => ({x: Number(time), y: Number(value.replace('inf', 'Infinity'))}));
   const label = bucketMillis > 1 ? t('ui.series-mean', {n: count(bucketMillis)}) : t('ui.series-value');
-  return h(LineChart, {
-    id: 'series', key: document.documentElement.dataset.theme, title: t('ui.series-samples'), format: shown, fromZero: false, fractions: true, marks: [],
+  return [hint(`${fineMoment(from)} – ${fineMoment(to)}`), h(LineChart, {
+    id: 'series', key: document.documentElement.dataset.theme, title: t('ui.series-samples'), format: shown, fromZero: false, fractions: true, samples: bucketMillis === 1, marks: [],
     lines: line.length ? [{label, colour: SERIES_COLOURS[0], latest: line[line.length - 1].y, data: line}] : [],
     from, to: Math.max(to, from + 1), empty: t('ui.no-data-in-period'),
     onZoom: (/** @type {number} */ start, /** @type {number} */ end) => zoom({from: Math.max(0, Math.floor(start)), to: Math.max(0, Math.ceil(end))}),
-  });
+  })];
 }
 
 /** @param {{series: Series, zoomed: boolean, zoom: (range?: Range) => void}} props */

@@ -1,5 +1,5 @@
 // MONITOR and pub/sub at one node, for a bounded time.
-import {post} from '../api.js';
+import {write} from '../api.js';
 import {localized, t} from '../i18n.js';
 import {fineClock} from '../words.js';
 import {data, form, hint, input, memo, panel, problem, sent} from './parts.js';
@@ -9,7 +9,7 @@ const {h} = window.preact;
 const {useLayoutEffect, useRef, useState} = window.preactHooks;
 
 const REDRAW_MILLIS = 200;
-const ENDS = {time: t('ui.time-up'), full: t('ui.stopped-early-limit-reached'), closed: t('ui.connection-closed')};
+const ENDS = {time: t('ui.time-up'), full: t('ui.stopped-early-limit-reached'), closed: t('ui.connection-closed'), revoked: t('ui.login-ended')};
 
 /** Passes on the lines of a stream in batches, and resolves to why it ended. */
 async function listen(path, request, signal, onLines) {
@@ -66,7 +66,7 @@ function Publish({id}) {
   const [message, setMessage] = useState('');
   const {answer, error, run} = useAction();
   return [
-    form(() => run(() => post('api/traffic/publish', {node: id, channel, message})), {},
+    form(() => run(() => write('api/traffic/publish', {node: id, channel, message})), {},
       input(t('ui.channel'), channel, setChannel, {id: 'channel', required: true, size: 12}),
       input(t('ui.message'), message, setMessage, {id: 'message'}),
       h('button', null, t('ui.publish'))),

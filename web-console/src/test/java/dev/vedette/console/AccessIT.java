@@ -45,6 +45,9 @@ class AccessIT {
     private static final String PASSWORD = "correct horse";
     private static final String NODE = "127.0.0.1:" + Ports.reserve();
 
+    private static final String COMMAND_TABLE = "*2\r\n*4\r\n+set\r\n:-3\r\n*1\r\n+write\r\n:1\r\n"
+            + "*4\r\n+del\r\n:-2\r\n*1\r\n+write\r\n:1\r\n";
+
     @TempDir
     Path directory;
 
@@ -86,7 +89,12 @@ class AccessIT {
         vertx.deployVerticle(console).await();
         port = console.port();
         vertx.eventBus().<NodeCommand>consumer(new NodeAddresses(NODE).command(), message -> {
-            ran.add(message.body().arguments().getFirst());
+            List<String> command = message.body().arguments();
+            if (command.getFirst().equals("COMMAND")) {
+                message.reply(Buffer.buffer(COMMAND_TABLE));
+                return;
+            }
+            ran.add(command.getFirst());
             message.reply(Buffer.buffer("+OK\r\n"));
         });
         vertx.eventBus().publish(NodeStatus.ADDRESS, new NodeStatus(NODE, NodeStatus.SERVER, 0, "role:master"));

@@ -12,6 +12,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ final class ConsoleClient implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ConsoleVerticle console;
+    private String login = "";
 
     private ConsoleClient(ConsoleOptions options) {
         console = new ConsoleVerticle(options.withPort(0), System.getLogger("console"));
@@ -55,6 +58,11 @@ final class ConsoleClient implements AutoCloseable {
         return rows(answer, name).stream().map(row -> row.getString(field)).toList();
     }
 
+    /** Later POST requests come from this user. */
+    void logIn(String user, String password) {
+        login = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
     String url() {
         return "http://127.0.0.1:" + console.port() + "/";
     }
@@ -77,9 +85,12 @@ final class ConsoleClient implements AutoCloseable {
         for (int i = 0; i < fields.length; i += 2) {
             body.put((String) fields[i], fields[i + 1]);
         }
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url() + "api/" + path));
+        if (!login.isEmpty()) {
+            request.header("Authorization", "Basic " + login);
+        }
         return http.send(
-                HttpRequest.newBuilder(URI.create(url() + "api/" + path))
-                        .header("Content-Type", "application/json")
+                request.header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(body.encode()))
                         .build(),
                 HttpResponse.BodyHandlers.ofLines());

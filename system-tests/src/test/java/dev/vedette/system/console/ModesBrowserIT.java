@@ -158,6 +158,11 @@ class ModesBrowserIT {
                 node,
                 "addresses",
                 cluster.redis().replicas().getFirst().address());
+        for (String step : List.of("plan", "run")) {
+            assertTrue(console.expect(409, "cluster/add-shard/" + step, node, "addresses", node)
+                    .getString("error")
+                    .contains("already a master"));
+        }
         assertTrue(console.expect(200, "cluster/remove-shard/run", node, "shard", node, "agreed", "another plan")
                 .getBoolean("changed"));
         assertEquals(new JsonObject(), console.expect(200, "cluster/job", node));

@@ -7,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.console.AccessOptions;
 import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.access.Account;
+import dev.vedette.console.access.UsersFile;
+import dev.vedette.console.api.Role;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
@@ -18,10 +22,12 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -284,6 +290,117 @@ class NodeApiIT {
 
             assertEquals("SET needle " + "x".repeat(160) + "…", lines.getFirst().getString("text"));
             assertEquals(List.of(JsonObject.of("end", "full")), lines.subList(2000, lines.size()));
+        }
+    }
+
+    @Test
+    void monitorFiltersWholeCommandsAndRedactsNoData() throws Exception {
+        try (Stream<String> body = console.open("traffic/monitor", node, "seconds", 60, "filter", "Needle")
+                .body()) {
+            client.text("SET", "long", "x".repeat(5000) + "needle");
+            client.text(("DEL" + " k".repeat(40) + " needle").split(" "));
+            client.text("DEL", "compass", "needle");
+            assertEquals(
+                    List.of("SET long " + "x".repeat(160) + "…", "DEL" + " k".repeat(31) + " …", "DEL compass needle"),
+                    body.filter(line -> !line.isEmpty())
+                            .limit(3)
+                            .map(line -> new JsonObject(line).getString("text"))
+                            .toList());
+        }
+        assertTrue(console.post("node/slowlog", node).encode().contains("DEL compass needle"));
+    }
+
+    @Test
+    void theAuditLogNamesEveryKeyAndNoPassword() throws Exception {
+        String keys = "compass x " + "k".repeat(300) + " a".repeat(50);
+        console.post("command", node, "line", "DEL " + keys);
+        console.post("command", node, "line", "CONFIG SET masterauth '' hz 10");
+        console.expect(400, "command", node, "line", "DEL a\nGET b");
+        edit(200, "create", "hash", JsonObject.of("name", "password"), "v");
+        assertEquals(
+                List.of("HSETNX k password v", "CONFIG SET masterauth (redacted) hz 10", "DEL " + keys),
+                column(console.get("audit"), "entries", "action").subList(0, 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+@all", "-@scripting"})
+    void anAdditionDoesNotRecreateAKey(String permission) throws Exception {
+        client.text("ACL", "SETUSER", "default", permission);
+        try {
+            for (String fill : List.of("list RPUSH k a", "hash HSET k a 1", "set SADD k a", "zset ZADD k 1 a", "stream XADD k * a 1")) {
+                String[] words = fill.split(" ");
+                String value = words[0].equals("stream") ? "f = 1" : "1";
+                edit(409, "add", words[0], JsonObject.of("name", "f"), value);
+                console.expect(409, "keys/edit", node, "action", "expire", "key", "k");
+                assertEquals("0", client.text("EXISTS", "k"));
+                client.text(Arrays.copyOfRange(words, 1, words.length));
+                console.post("keys/edit", node, "action", "expire", "key", "k");
+                edit(200, "add", words[0], JsonObject.of("name", "f"), value);
+                assertEquals(2, allPages("k").size());
+                client.text("DEL", "k");
+            }
+        } finally {
+            client.text("ACL", "SETUSER", "default", "+@all");
+        }
+    }
+
+    @Test
+    void anOperatorsPermissionsFollowTheCommandTable() throws Exception {
+        List<String> allowed = new ArrayList<>(List.of("""
+                get k;DEL k;SORT k;RESTORE k;KEYS *;LASTSAVE;ROLE;INFO;CLIENT KILL ID 999999;SLOWLOG LEN;ACL WHOAMI;ACL GENPASS;\
+                EVAL_RO s 0;FCALL_RO f 0;SCRIPT EXISTS x;FUNCTION DUMP;CONFIG HELP;CLUSTER COUNTKEYSINSLOT 1;CLUSTER LINKS;\
+                CLUSTER REPLICAS x;PUBLISH news x""".split(";")));
+        List<String> refused = new ArrayList<>(List.of("""
+                flushall;FLUSHDB;SWAPDB 0 1;SHUTDOWN ABORT;REPLICAOF NO ONE;CONFIG GET *;ACL LIST;ACL;DEBUG HELP;MIGRATE;\
+                MODULE LOAD;EVAL s 0;EVALSHA s 0;FCALL f 0;FUNCTION LOAD x;FUNCTION FLUSH;SCRIPT FLUSH;PFDEBUG;CLUSTER RESET;\
+                CLUSTER IMPORTSLOTS;FT.DROPINDEX i;FT.DROP i;FT.CONFIG SET TIMEOUT 0;_FT.DEFINE x;PUBLISH __sentinel__:hello x;\
+                NOSUCH""".split(";")));
+        (maker == Maker.VEDETTE ? allowed : refused).addAll(List.of("""
+                JSON.DEL k;bf.add k v;ft.search i *;FT._LIST;FT.CURSOR READ i 1;FT.CREATE;FT.ALIASUPDATE a i;VCARD k;\
+                TS.QUERYINDEX a=b""".split(";")));
+        try (ConsoleClient operator =
+                ConsoleClient.start(options.withAccess(new AccessOptions(null, null, Role.OPERATOR, false)))) {
+            for (String line : allowed) {
+                operator.expect(200, "command", node, "line", line);
+            }
+            for (String line : refused) {
+                operator.expect(403, "command", node, "line", line);
+            }
+        }
+    }
+
+    @Test
+    void aStreamEndsWhenItsUserIsRemoved(@TempDir Path home) throws Exception {
+        UsersFile users = new UsersFile(home.resolve("users"));
+        users.put(Account.create("admin", Role.ADMINISTRATOR, PASSWORD));
+        users.put(Account.create("ann", Role.OPERATOR, PASSWORD));
+        AccessOptions access = new AccessOptions(home.resolve("users"), null, Role.ADMINISTRATOR, false);
+        try (ConsoleClient guarded = ConsoleClient.start(options.withAccess(access))) {
+            guarded.logIn("ann", PASSWORD);
+            try (Stream<String> monitor = guarded.open("traffic/monitor", node, "seconds", 60, "filter", "secret")
+                            .body();
+                    Stream<String> messages = guarded.open("traffic/subscribe", node, "seconds", 60, "pattern", "*")
+                            .body()) {
+                guarded.logIn("admin", PASSWORD);
+                guarded.post("users/remove", node, "name", "ann");
+                client.text("SET", "secret", "1");
+                for (Stream<String> lines : List.of(monitor, messages)) {
+                    assertEquals("{\"end\":\"revoked\"}", lines.collect(Collectors.joining()));
+                }
+            }
+        }
+    }
+
+    @Test
+    void anEditThatTimesOutMayStillBeApplied() throws Exception {
+        try (ConsoleClient impatient = ConsoleClient.start(options.withCommandTimeoutMillis(1000))) {
+            client.text("CLIENT", "PAUSE", "30000", "WRITE");
+            assertTrue(impatient
+                    .expect(502, "keys/edit", node, "action", "delete", "key", "k")
+                    .getString("error")
+                    .contains("may still run"));
+        } finally {
+            client.text("CLIENT", "UNPAUSE");
         }
     }
 

@@ -251,12 +251,22 @@ class OperatingBrowserIT {
         assertEquals(4, browser.all("#checks [data-verdict=ok]").size());
         assertEquals(master, family.master().port());
         look("rehearsal");
+        ask(master, "CLIENT", "PAUSE", "120000", "WRITE");
         run("FAILOVER TO 127.0.0.1 " + replica);
 
         awaitMaster(replica);
         browser.go("overview");
         browser.awaitText("#failover-cause", "manual");
         browser.awaitEqual("its data", "300", () -> ask(replica, "LLEN", "queue"));
+
+        ask(replica, "SET", "after", "the failover");
+        open(replica, "operate");
+        rehearse("resume", replica);
+        run("CLIENT UNPAUSE");
+        browser.awaitEqual("the old master catches up", "1", () -> ask(master, "EXISTS", "after"));
+        browser.go("events");
+        assertTrue(browser.awaitText("#events tbody time", ":").matches("\\d+ \\p{L}+ [\\d:.]+"), "with its date");
+        look("events");
     }
 
     /** Sentinels take a while to notice a change. */
@@ -532,6 +542,12 @@ class OperatingBrowserIT {
         browser.type("#delete-run", Keys.ENTER);
         browser.awaitText("#delete-status", "Deleted 700 keys.");
         assertEquals(Set.of("tmp:late:old", "tmp:set:old"), Set.copyOf(TestClient.list(master, "KEYS", "tmp:*")));
+
+        browser.go("audit");
+        browser.awaitText("#audit tbody tr", "[MATCH tmp:*:old TYPE string] UNLINK tmp:");
+        assertEquals(700L, browser.script("""
+                return new Set(document.querySelector('#audit').textContent.match(/tmp:\\d+:old/g)).size"""));
+        look("audit-bulk-delete");
     }
 
     @Test
@@ -651,6 +667,101 @@ class OperatingBrowserIT {
         browser.awaitText("#series-labels", MARKUP);
         browser.awaitText("#series-rules", "heat:hourly");
         look("time-series");
+    }
+
+    @Test
+    void aChartShowsExactSamplesAndTheirYears() throws Exception {
+        ask(master, "EVAL", """
+                for i = 0, 1095 do redis.call('TS.ADD', 'daily', 1600000000000 + i * 86400000, 1234616) end""", "0");
+        browser.go("keys/" + id(master) + "?key=daily&from=" + id(master));
+        assertTrue(browser.awaitText("[data-chart=series] .legend", "Mean per").endsWith("1234616"));
+        String chart = "const chart = Chart.getChart(document.querySelector('[data-chart=series] canvas')); return ";
+        browser.awaitEqual(
+                "every date has its year",
+                true,
+                () -> browser.script(chart + "chart?.scales.x.ticks.filter(tick => / 202\\d$/.test(tick.label)).length > 2"));
+        look("series-years");
+
+        new Actions(browser.driver())
+                .clickAndHold(browser.find("[data-chart=series] canvas"))
+                .moveByOffset(12, 0)
+                .release()
+                .perform();
+        browser.awaitText("[data-chart=series] .legend", "Value");
+        browser.awaitEqual(
+                "the points are the samples",
+                true,
+                () -> browser.script(chart
+                        + "chart?.data.datasets[0]?.data.every(p => p.y === 1234616 && (p.x - 1600000000000) % 86400000 === 0)"));
+        look("series-zoomed");
+        ask(master, "DEL", "daily");
+    }
+
+    private static void paste(String css, String text) {
+        browser.script("return navigator.clipboard.writeText(arguments[0])", text);
+        browser.type(css, Keys.chord(Keys.CONTROL, "v"));
+    }
+
+    @Test
+    void pastedLinesAreSeparateCommandsAndNeverOneName() throws Exception {
+        ask(master, "MSET", "a", "first", "b", "second");
+        browser.go("shell/" + id(replica));
+        browser.awaitText("#shell-prompt", id(replica));
+        browser.go("shell/" + id(master));
+        browser.awaitText("#shell-prompt", id(master) + "[0]>");
+        browser.type("#shell-line", Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
+        paste("#shell-line", "DEL a\r\nGET b\nSET c 'x\ny'\nINCR b\nDEL b\n");
+        browser.awaitText("#confirm pre", "DEL a\nGET b");
+        look("shell-paste");
+        browser.click("#confirm-yes");
+        assertTrue(browser.awaitText("#shell-output", "DEL b\nNot sent.").contains("\"second\""));
+        look("shell-pasted");
+        assertEquals(List.of("second", "x\ny"), TestClient.list(master, "MGET", "b", "c"));
+        assertEquals("0", ask(master, "EXISTS", "a"));
+
+        browser.go("keys/" + id(master));
+        browser.click("#new-key");
+        paste("#edit-key", "one\ntwo");
+        browser.awaitMatch(
+                "the field refuses it",
+                () -> String.valueOf(browser.find("#edit-key").getDomProperty("validationMessage")),
+                message -> message.contains("several lines"));
+        assertEquals("", browser.find("#edit-key").getDomProperty("value"));
+        browser.click("#edit-cancel");
+    }
+
+    @Test
+    void aFieldIsNotAddedToAHashThatHasExpired() throws Exception {
+        ask(master, "HSET", "cart", "item", "1");
+        browser.go("keys/" + id(master) + "?key=cart&from=" + id(master));
+        browser.click("[data-edit=add]");
+        browser.type("#edit-name", "other");
+        ask(master, "PEXPIREAT", "cart", "1");
+        saveEdit("2");
+        browser.awaitText("#edit .failure", "It no longer exists");
+        assertEquals("0", ask(master, "EXISTS", "cart"));
+        browser.go("audit");
+        browser.awaitText("#audit tbody tr", "HSETNX cart other 2 refused: missing");
+    }
+
+    @Test
+    void aSlowWriteIsReportedAfterItsDialogHasClosed() throws Exception {
+        ask(master, "SET", "slow", "old");
+        browser.go("keys/" + id(master) + "?key=slow&from=" + id(master));
+        browser.click("[data-edit=replace]");
+        ask(master, "CLIENT", "PAUSE", "30000", "WRITE");
+        try {
+            saveEdit("new");
+            browser.awaitText("#edit", "cannot be cancelled");
+            browser.click("#edit-cancel");
+            browser.awaitText("#late-writes", "slow: The change was sent");
+        } finally {
+            ask(master, "CLIENT", "UNPAUSE");
+        }
+        browser.awaitText("#late-writes", "was applied");
+        browser.awaitText("#elements", "new");
+        look("late-write");
+        browser.click("#late-writes button");
     }
 
     @Test

@@ -156,11 +156,6 @@ public final class AccessSetup {
                         }));
     }
 
-    /** Returns whether the login of a long-running request, such as an event stream, is still valid. */
-    public static boolean isStillAdmitted(RoutingContext context) {
-        return LoginRoutes.isStillAdmitted(context);
-    }
-
     /** Returns whether the request has a header that a reverse proxy adds. */
     public static boolean isProxied(RoutingContext context) {
         return Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class AuditFile implements AuditLog {
 
     private static final int RECENT_MAX = 1000;
-    private static final int TAIL_BYTES = 1 << 20;
+    /** An entry names every key of its command, so the number of entries does not bound their size. */
+    private static final int RECENT_CHARS_MAX = 4 << 20;
 
     private final Vertx vertx;
     private final @Nullable JsonLines file;
@@ -31,6 +32,7 @@ final class AuditFile implements AuditLog {
     private final LongSupplier clock;
     private final System.Logger log;
     private final Deque<JsonObject> recent = new ArrayDeque<>();
+    private long recentChars;
 
     /**
      * Creates the audit log. Entries that cannot be written to the file go to the console's log instead.
@@ -50,7 +52,7 @@ final class AuditFile implements AuditLog {
     void restore() {
         try {
             if (file != null) {
-                file.read(TAIL_BYTES, this::remember);
+                file.read(RECENT_CHARS_MAX, this::remember);
             }
         } catch (IOException e) {
             log.log(System.Logger.Level.WARNING, "Cannot read the audit log: " + e);
@@ -91,9 +93,14 @@ final class AuditFile implements AuditLog {
 
     private void remember(JsonObject entry) {
         recent.addFirst(entry);
-        if (recent.size() > RECENT_MAX) {
-            recent.removeLast();
+        recentChars += chars(entry);
+        while (recent.size() > RECENT_MAX || (recentChars > RECENT_CHARS_MAX && recent.size() > 1)) {
+            recentChars -= chars(recent.removeLast());
         }
+    }
+
+    private static int chars(JsonObject entry) {
+        return String.valueOf(entry.getValue("action")).length();
     }
 
     /** Returns the latest entries, newest first. */

@@ -16,7 +16,6 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,6 @@ final class LoginRoutes {
 
     private static final String BASIC = "Basic ";
     private static final String SESSION_COOKIE = "session";
-    private static final String ADMITTED = LoginRoutes.class.getName();
     private static final int BODY_BYTES_MAX = 4096;
 
     private final ConsoleSettings options;
@@ -131,14 +129,8 @@ final class LoginRoutes {
     }
 
     private static void admit(RoutingContext context, Supplier<Optional<Caller>> lookup) {
-        Optional<Caller> caller = lookup.get();
-        caller.ifPresent(known -> known.attachTo(context));
-        context.put(ADMITTED, (BooleanSupplier) () -> lookup.get().equals(caller));
+        Caller.attach(context, lookup);
         context.next();
-    }
-
-    static boolean isStillAdmitted(RoutingContext context) {
-        return context.<BooleanSupplier>get(ADMITTED).getAsBoolean();
     }
 
     /** Returns the user with their current role; empty if the user was removed or the password has changed. */

@@ -5,7 +5,6 @@ import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -88,22 +87,27 @@ public final class ApiRequest {
         }
     }
 
+    /** Returns whether the caller's login and role are unchanged. A stream must end once they are not. */
+    public boolean isStillAdmitted() {
+        return Caller.isStillAdmitted(context);
+    }
+
     /**
      * Audits a command that is about to run. If the future fails, the command must not run.
      *
-     * @param command the arguments, one byte per char
+     * @param command one line without passwords
      */
-    public Future<Void> audit(String node, List<String> command) {
+    public Future<Void> audit(String node, String command) {
         return audit(node, command, "sent");
     }
 
     /** Audits a command with the given outcome. */
-    public Future<Void> audit(String node, List<String> command, String outcome) {
-        return audit.record(context, caller.user(), node, Message.verbatim(Secrets.line(command)), outcome);
+    public Future<Void> audit(String node, String command, String outcome) {
+        return audit.record(context, caller.user(), node, Message.verbatim(command), outcome);
     }
 
     /** Audits a command and then runs it. A failure adds a second audit entry. */
-    public Future<Reply> audited(String node, List<String> command, Supplier<Future<Reply>> run) {
+    public Future<Reply> audited(String node, String command, Supplier<Future<Reply>> run) {
         return audit(node, command)
                 .compose(recorded -> run.get().andThen(done -> {
                     if (done.failed()) {

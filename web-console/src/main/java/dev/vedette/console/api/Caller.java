@@ -1,6 +1,9 @@
 package dev.vedette.console.api;
 
 import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record Caller(UserId user, Role role) {
 
     private static final String KEY = Caller.class.getName();
+    private static final String ADMITTED = KEY + ".admitted";
 
     /** Creates a local user; the name is empty for anonymous access. */
     public Caller(String name, Role role) {
@@ -19,9 +23,16 @@ public record Caller(UserId user, Role role) {
         return user.name();
     }
 
-    /** Stores this caller in the request, for {@link #of}. */
-    public void attachTo(RoutingContext context) {
-        context.put(KEY, this);
+    /** Stores the caller in the request, if there is one. {@link #isStillAdmitted} repeats the lookup. */
+    public static void attach(RoutingContext context, Supplier<Optional<Caller>> lookup) {
+        Optional<Caller> caller = lookup.get();
+        caller.ifPresent(known -> context.put(KEY, known));
+        context.put(ADMITTED, (BooleanSupplier) () -> lookup.get().equals(caller));
+    }
+
+    /** Returns whether the login and role of a long-running request, such as a stream, are unchanged. */
+    public static boolean isStillAdmitted(RoutingContext context) {
+        return context.<BooleanSupplier>get(ADMITTED).getAsBoolean();
     }
 
     /** Returns the request's caller, or null if a login is required and missing. */

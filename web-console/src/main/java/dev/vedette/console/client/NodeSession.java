@@ -50,7 +50,13 @@ public final class NodeSession {
 
     /** Like {@link #ask}, but first writes the command to the audit log. */
     public Future<Reply> audited(ApiRequest request, List<String> command) {
-        return request.audited(id, command, () -> call(command)).map(this::unlessError);
+        return request.audited(id, CommandText.audited(command), () -> call(command).recover(NodeSession::unconfirmed))
+                .map(this::unlessError);
+    }
+
+    /** Adds to the failure of a command that was sent that it may still take effect. */
+    public static <T> Future<T> unconfirmed(Throwable cause) {
+        return Future.failedFuture(new Refusal(502, Refusal.reasonOf(cause).and(Message.of("node.unconfirmed"))));
     }
 
     /** Queries the node for the default INFO sections. */

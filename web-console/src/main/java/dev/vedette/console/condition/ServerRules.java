@@ -72,9 +72,11 @@ public final class ServerRules {
                     Severity.ALERT, "apply-failed", id, "command", info.text("replica_apply_failed_command")));
         }
         if (hasLink(node, "up") && node.following().lagSeconds() >= LAG_SECONDS_MAX) {
+            String pausedActions = info.text("paused_actions");
+            boolean paused = pausedActions.isEmpty() ? node.paused() : pausedActions.matches("write|all");
             found.add(Condition.of(
                     Severity.WARN,
-                    "replica-behind",
+                    paused ? "replica-paused" : "replica-behind",
                     id,
                     "seconds",
                     node.following().lagSeconds(),

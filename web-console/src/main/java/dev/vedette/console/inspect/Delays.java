@@ -2,6 +2,7 @@ package dev.vedette.console.inspect;
 
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Role;
+import dev.vedette.console.client.CommandTable;
 import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
@@ -11,6 +12,7 @@ import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads a node's slow log and latency monitor. */
 public final class Delays {
@@ -31,14 +33,30 @@ public final class Delays {
         return nodes.with(
                 request,
                 node -> node.ask("SLOWLOG", "GET", SLOW_ENTRIES_MAX)
-                        .compose(log -> setting(node, "slowlog-log-slower-than")
-                                .map(threshold -> JsonObject.of(
-                                        "thresholdMicros",
-                                        threshold,
-                                        "entries",
-                                        log.elements().stream()
-                                                .map(entry -> slowEntry(entry, withArguments))
-                                                .toList()))));
+                        .compose(log -> tableFor(node, log).map(table -> log.elements().stream()
+                                .map(entry -> slowEntry(entry, table, withArguments))
+                                .toList()))
+                        .compose(entries -> setting(node, "slowlog-log-slower-than")
+                                .map(threshold -> JsonObject.of("thresholdMicros", threshold, "entries", entries))));
+    }
+
+    /** Looks up the commands that have an argument which could be a password. */
+    private static Future<CommandTable> tableFor(NodeSession node, Reply log) {
+        List<String> names = log.elements().stream()
+                .map(Delays::commandOf)
+                .filter(CommandTable::needsRedaction)
+                .map(List::getFirst)
+                .distinct()
+                .toList();
+        return names.isEmpty()
+                ? Future.succeededFuture(CommandTable.EMPTY)
+                : node.call(Stream.concat(Stream.of("COMMAND", "INFO"), names.stream())
+                                .toList())
+                        .map(CommandTable::new);
+    }
+
+    private static List<String> commandOf(Reply entry) {
+        return ReplyFields.strings(ReplyFields.at(entry, 3));
     }
 
     /** Returns the latency monitor's events and the round-trip time of one PING from the console. */
@@ -66,8 +84,8 @@ public final class Delays {
         return node.call(List.of("CONFIG", "GET", name)).map(reply -> ReplyFields.bytes(ReplyFields.at(reply, 1)));
     }
 
-    private static JsonObject slowEntry(Reply entry, boolean withArguments) {
-        List<String> command = ReplyFields.strings(ReplyFields.at(entry, 3));
+    private static JsonObject slowEntry(Reply entry, CommandTable table, boolean withArguments) {
+        List<String> command = table.redact(commandOf(entry));
         return new JsonObject()
                 .put("id", ReplyFields.number(ReplyFields.at(entry, 0)))
                 .put("at", ReplyFields.number(ReplyFields.at(entry, 1)) * 1000)

@@ -61,7 +61,7 @@ public final class NodeClients {
                 Escapes.bytes(request.text("addr")));
         return nodes.with(request, node -> node.audited(request, command)).map(killed -> {
             if (ReplyFields.number(killed) == 0) {
-                request.audit(request.text("node"), command, "refused: missing");
+                request.audit(request.text("node"), CommandText.audited(command), "refused: missing");
                 throw new Refusal(404, Message.of("client.gone"));
             }
             return JsonObject.of("sent", CommandText.of(command));

@@ -20,15 +20,19 @@ import java.util.stream.Stream;
  * fails on any busy hash.
  *
  * @param command the command to send, one byte per char
+ * @param effect what the command does, for the page and the audit log: the plain command that a script guards
  * @param unchanged the reason for a reply of 0 or nil, as in the audit log and in the message codes {@code edit.REASON}; empty if such a reply means success
  */
-record Edit(List<String> command, String unchanged) {
+record Edit(List<String> command, List<String> effect, String unchanged) {
 
     /** The reply of HEXPIRE and HPERSIST for a missing field. */
     private static final long NO_SUCH_FIELD = -2;
 
     /** The reply of a script whose key has shifted, has another type or is missing. */
     private static final long SHIFTED = -3;
+
+    /** The reply of a script whose key is missing. */
+    static final long NO_SUCH_KEY = -4;
 
     private static final String STALE = "changed";
     private static final String GONE = "missing";
@@ -57,12 +61,19 @@ record Edit(List<String> command, String unchanged) {
               return table.concat(lines, string.char(10))
             end)()""");
 
+    Edit(List<String> command, String unchanged) {
+        this(command, command, unchanged);
+    }
+
     /** Builds the edit from the request's {@code action}, {@code type}, {@code key}, {@code name} and {@code value}. */
     static Edit of(ApiRequest request) {
         String key = field(request, "key");
         return switch (request.text("action")) {
             case "create" -> create(request, key);
-            case "add" -> add(request, key);
+            case "add" ->
+                request.text("type").equals(JsonTree.TYPE)
+                        ? addToDocument(request, key)
+                        : ifKeyExists(addition(request, key), TAKEN);
             case "replace" -> replace(request, key);
             case "remove" -> remove(request, key);
             case "rename" -> new Edit(List.of("RENAMENX", key, field(request, "name")), TAKEN);
@@ -70,7 +81,7 @@ record Edit(List<String> command, String unchanged) {
             case "expire" -> {
                 long seconds = request.number("seconds", 0, 1, Integer.MAX_VALUE);
                 yield seconds == 0
-                        ? new Edit(List.of("PERSIST", key), "")
+                        ? ifKeyExists(List.of("PERSIST", key), "")
                         : new Edit(List.of("EXPIRE", key, Long.toString(seconds)), GONE);
             }
             case "expire-field" -> {
@@ -93,17 +104,27 @@ record Edit(List<String> command, String unchanged) {
         if (request.text("type").equals(JsonTree.TYPE)) {
             return new Edit(List.of("JSON.SET", key, JsonTree.ROOT, value(request), "NX"), TAKEN);
         }
-        List<String> eval =
-                List.of("EVAL", "return redis.call('EXISTS', KEYS[1]) == 0 and redis.call(unpack(ARGV))", "1", key);
-        return new Edit(
-                Stream.concat(eval.stream(), add(request, key).command.stream()).toList(), TAKEN);
+        return ifAllowed("redis.call('EXISTS', KEYS[1]) == 0", addition(request, key), TAKEN);
     }
 
-    private static Edit add(ApiRequest request, String key) {
-        if (request.text("type").equals(JsonTree.TYPE)) {
-            return addToDocument(request, key);
-        }
+    /** An addition would recreate a key that has expired, without its TTL. */
+    private static Edit ifKeyExists(List<String> command, String unchanged) {
+        return ifAllowed("redis.call('EXISTS', KEYS[1]) == 0 and " + NO_SUCH_KEY + " or true", command, unchanged);
+    }
+
+    /** Builds a script that runs the command if the Lua expression is true, and otherwise returns its value. */
+    private static Edit ifAllowed(String check, List<String> command, String unchanged) {
+        String script = "local allowed = " + check
+                + " if allowed ~= true then return allowed end return redis.pcall(unpack(ARGV))";
         return new Edit(
+                Stream.concat(Stream.of("EVAL", script, "1", command.get(1)), command.stream())
+                        .toList(),
+                command,
+                unchanged);
+    }
+
+    private static List<String> addition(ApiRequest request, String key) {
+        return
                 switch (request.text("type")) {
                     case "list" -> List.of("RPUSH", key, field(request, "value"));
                     case "hash" -> List.of("HSETNX", key, field(request, "name"), field(request, "value"));
@@ -115,8 +136,7 @@ record Edit(List<String> command, String unchanged) {
                                         text(request, "value").lines().flatMap(Edit::streamField))
                                 .toList();
                     default -> throw unknown();
-                },
-                TAKEN);
+                };
     }
 
     /** Adds to the object or array at the request's {@code path}. */
@@ -127,22 +147,24 @@ record Edit(List<String> command, String unchanged) {
         return switch (request.text("container")) {
             case "object" -> {
                 String member = JsonTree.memberPath(path, field(request, "name"));
+                List<String> set = List.of("JSON.SET", key, member, value, "NX");
                 yield new Edit(
                         position.equals(PositionGuard.NONE)
-                                ? List.of("JSON.SET", key, member, value, "NX")
+                                ? set
                                 : script(
                                         "JSON.SET",
                                         JsonTree.TYPE,
                                         List.of(key, member, value, ""),
                                         position,
                                         "return redis.pcall('JSON.SET', key, name, value, 'NX')"),
+                        set,
                         TAKEN);
             }
             // The script turns an empty list of matches into nil.
             case "array" ->
                 new Edit(script("JSON.ARRAPPEND", JsonTree.TYPE, List.of(key, path, value, ""), position, """
                     local lengths = redis.pcall('JSON.ARRAPPEND', key, name, value)
-                    return lengths.err and lengths or lengths[1]"""), GONE);
+                    return lengths.err and lengths or lengths[1]"""), List.of("JSON.ARRAPPEND", key, path, value), GONE);
             default -> throw unknown();
         };
     }
@@ -160,26 +182,26 @@ record Edit(List<String> command, String unchanged) {
             throw truncated();
         }
         String value = value(request);
+        String name = elementName(request);
         return switch (request.text("type")) {
-            case "string" -> guarded(request, key, value, "splice string", """
+            case "string" -> guarded(request, value, List.of("SET", key, value, "at", "offset", name), """
                     if #value == #old then redis.call('SETRANGE', key, name, value) return 1 end
                     local all = redis.call('GET', key)
                     redis.call('SET', key, all:sub(1, name) .. value .. all:sub(name + #old + 1), 'KEEPTTL')""");
-            case "list" -> guarded(request, key, value, "LSET", "redis.call('LSET', key, name, value)");
+            case "list" -> guarded(request, value, List.of("LSET", key, name, value), "redis.call('LSET', key, name, value)");
             // HSET clears a field's TTL on servers with field expiration, so the script restores it.
-            case "hash" -> guarded(request, key, value, "HSET", """
+            case "hash" -> guarded(request, value, List.of("HSET", key, name, value), """
                     local expiry = redis.pcall('HPEXPIRETIME', key, 'FIELDS', 1, name)[1] or -1
                     redis.call('HSET', key, name, value)
                     if expiry > 0 then redis.call('HPEXPIREAT', key, expiry, 'FIELDS', 1, name) end""");
             case "set" ->
                 guarded(
                         request,
-                        key,
                         value,
-                        "SADD and SREM",
+                        List.of("SREM", key, name, "and", "SADD", key, value),
                         "if name ~= value then redis.call('SADD', key, value) redis.call('SREM', key, name) end");
-            case "zset" -> guarded(request, key, value, "ZADD", "redis.call('ZADD', key, value, name)");
-            case JsonTree.TYPE -> guarded(request, key, value, "JSON.SET", """
+            case "zset" -> guarded(request, value, List.of("ZADD", key, value, name), "redis.call('ZADD', key, value, name)");
+            case JsonTree.TYPE -> guarded(request, value, List.of("JSON.SET", key, name, value), """
                     local set = redis.pcall('JSON.SET', key, name, value)
                     if not set or set.err then return set end""");
             default -> throw unknown();
@@ -192,14 +214,13 @@ record Edit(List<String> command, String unchanged) {
             case "list" ->
                 guarded(
                         request,
-                        key,
                         UUID.randomUUID().toString(),
-                        "LREM by index",
+                        List.of("LREM", key, "at", "index", elementName(request)),
                         "redis.call('LSET', key, name, value) redis.call('LREM', key, 1, value)");
             case "hash" -> removeByName(request, key, "HDEL");
             case "set" -> new Edit(List.of("SREM", key, elementName(request)), GONE);
             case "zset" -> removeByName(request, key, "ZREM");
-            case JsonTree.TYPE -> guarded(request, key, "", "JSON.DEL", "redis.call('JSON.DEL', key, name)");
+            case JsonTree.TYPE -> guarded(request, "", List.of("JSON.DEL", key, elementName(request)), "redis.call('JSON.DEL', key, name)");
             case "stream" -> removeByName(request, key, "XDEL");
             default -> throw unknown();
         };
@@ -207,13 +228,15 @@ record Edit(List<String> command, String unchanged) {
 
     /** A request without a {@code digest} removes the element whatever its value. */
     private static Edit removeByName(ApiRequest request, String key, String command) {
+        List<String> removal = List.of(command, key, elementName(request));
         return request.text("digest").isEmpty()
-                ? new Edit(List.of(command, key, elementName(request)), GONE)
-                : guarded(request, key, "", command, "redis.call('" + command + "', key, name)");
+                ? new Edit(removal, GONE)
+                : guarded(request, "", removal, "redis.call('" + command + "', key, name)");
     }
 
     /** Builds a compare-and-set script for the request's element. */
-    private static Edit guarded(ApiRequest request, String key, String value, String title, String write) {
+    private static Edit guarded(ApiRequest request, String value, List<String> effect, String write) {
+        String key = effect.get(1);
         String type = request.text("type");
         String name = elementName(request);
         PositionGuard position = switch (type) {
@@ -222,18 +245,19 @@ record Edit(List<String> command, String unchanged) {
             default -> PositionGuard.NONE;
         };
         return new Edit(
-                script(title, type, List.of(key, name, value, field(request, "digest")), position, """
+                script(effect.getFirst(), type, List.of(key, name, value, field(request, "digest")), position, """
                 local old = %s
                 if not old or redis.sha1hex(old) ~= digest then return 0 end
                 %s
                 return 1""".formatted(
                                 READS.get(type), write)),
+                effect,
                 STALE);
     }
 
     /**
      * Builds an EVAL that runs {@code body} if the key has this type and has not shifted. The title comes first because the
-     * audit log and the slow log truncate scripts.
+     * slow log truncates scripts.
      *
      * @param arguments the script's {@code key}, {@code name}, {@code value} and {@code digest}
      */
@@ -254,6 +278,8 @@ record Edit(List<String> command, String unchanged) {
     String refusal(Reply reply) {
         if (ReplyFields.number(reply) == SHIFTED) {
             return STALE;
+        } else if (ReplyFields.number(reply) == NO_SUCH_KEY) {
+            return GONE;
         }
         return reply instanceof Reply.Null
                         || ReplyFields.number(reply) == 0

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Applies edits on the requested node, provided that the node is still a master. The audit log gets the outcome of every edit that changed nothing. */
 public final class Edits {
@@ -29,36 +28,39 @@ public final class Edits {
         this.nodes = nodes;
     }
 
-    /** Applies the edit and returns the command that was sent. */
+    /** Applies the edit and returns its effect, as a command. */
     public Future<JsonObject> apply(ApiRequest request) {
         Edit edit = Edit.of(request);
         AtomicBoolean forbidden = new AtomicBoolean();
         Function<NodeSession, Future<Reply>> send =
                 node -> node.call(edit.command()).map(reply -> {
-                    forbidden.set(PlainRemoval.isForbidden(reply));
+                    forbidden.set(PlainEdit.isForbidden(reply));
                     return reply;
                 });
         return attempt(request, edit, send).recover(cause -> {
-            Optional<PlainRemoval> alternative = forbidden.get() ? PlainRemoval.of(request) : Optional.empty();
-            if (alternative.isEmpty()) {
-                return Future.failedFuture(cause);
-            }
-            PlainRemoval removal = alternative.get();
-            return attempt(request, new Edit(removal.command(), edit.unchanged()), removal::send);
+            Optional<PlainEdit> plain = forbidden.get() ? PlainEdit.of(request, edit) : Optional.empty();
+            return plain.isEmpty()
+                    ? Future.failedFuture(cause)
+                    : attempt(request, edit, node -> plain.get().send(node, edit.effect()));
         });
     }
 
     private Future<JsonObject> attempt(ApiRequest request, Edit edit, Function<NodeSession, Future<Reply>> send) {
-        return onMaster(request, edit.command(), send).compose(reply -> {
+        boolean renames = request.text("action").equals("rename");
+        String audited = CommandText.audited(edit.effect(), index -> index == 1 || renames);
+        return onMaster(request, audited, send).compose(reply -> {
             String reason = edit.refusal(reply);
             if (!reason.isEmpty()) {
-                return refuse(request, edit.command(), reason, new Refusal(409, Message.of("edit." + reason)));
+                return refuse(request, audited, reason, new Refusal(409, Message.of("edit." + reason)));
             }
-            return Future.succeededFuture(JsonObject.of("sent", CommandText.of(edit.command())));
+            return Future.succeededFuture(JsonObject.of("sent", CommandText.of(edit.effect())));
         });
     }
 
-    /** Deletes the request's {@code keys}, and returns how many existed. Sends one UNLINK per key, as cluster mode requires. */
+    /**
+     * Deletes the request's {@code keys}, and returns how many existed. Sends one UNLINK per key, as cluster mode requires. The audit
+     * log also gets the {@code pattern} and {@code type} that selected the keys.
+     */
     public Future<JsonObject> deleteAll(ApiRequest request) {
         if (!(request.body().getValue("keys") instanceof JsonArray names)
                 || names.isEmpty()
@@ -68,9 +70,15 @@ public final class Edits {
         }
         List<String> keys =
                 names.stream().map(name -> Escapes.bytes((String) name)).toList();
+        String pattern = request.text("pattern");
+        String type = request.text("type");
+        String selection = pattern.isEmpty()
+                ? ""
+                : "[" + CommandText.audited(List.of("MATCH", Escapes.bytes(pattern)))
+                        + (type.isEmpty() ? "" : " " + CommandText.of(List.of("TYPE", Escapes.bytes(type)))) + "] ";
         return onMaster(
                         request,
-                        Stream.concat(Stream.of("UNLINK"), keys.stream()).toList(),
+                        selection + "UNLINK " + CommandText.audited(keys, _ -> true),
                         node -> node.pipeline(keys.stream()
                                         .map(key -> List.of("UNLINK", key))
                                         .toList())
@@ -84,14 +92,14 @@ public final class Edits {
     }
 
     private Future<Reply> onMaster(
-            ApiRequest request, List<String> command, Function<NodeSession, Future<Reply>> send) {
+            ApiRequest request, String command, Function<NodeSession, Future<Reply>> send) {
         String target = target(request);
         AtomicBoolean checked = new AtomicBoolean();
         return nodes.with(
                         request,
                         node -> node.requireMaster().compose(master -> {
                             checked.set(true);
-                            return request.audited(target, command, () -> send.apply(node))
+                            return request.audited(target, command, () -> send.apply(node).recover(NodeSession::unconfirmed))
                                     .map(node::unlessError);
                         }))
                 .recover(cause -> checked.get() || !(cause instanceof Refusal refusal)
@@ -105,7 +113,7 @@ public final class Edits {
                                 refusal));
     }
 
-    private static <T> Future<T> refuse(ApiRequest request, List<String> command, String reason, Refusal refusal) {
+    private static <T> Future<T> refuse(ApiRequest request, String command, String reason, Refusal refusal) {
         return request.audit(target(request), command, "refused: " + reason)
                 .transform(recorded -> Future.failedFuture(refusal));
     }

@@ -25,30 +25,31 @@ final class SeriesSummary {
         return node.ask("TS.INFO", key).compose(info -> {
             long from = request.number("from", number(info, "firstTimestamp"), 0, Long.MAX_VALUE);
             long to = request.number("to", Math.max(from, number(info, "lastTimestamp")), from, Long.MAX_VALUE);
-            long bucketMillis = number(info, "totalSamples") <= POINTS_MAX ? 1 : (to - from) / POINTS_MAX + 1;
+            JsonObject series = describe(info).put("from", from).put("to", to);
             String start = Long.toString(from);
-            return node.ask(
-                            "TS.RANGE",
-                            key,
-                            start,
-                            Long.toString(to),
-                            "ALIGN",
-                            start,
-                            "AGGREGATION",
-                            "avg",
-                            Long.toString(bucketMillis))
-                    .map(points -> JsonObject.of(
-                            "series",
-                            describe(info)
-                                    .put("from", from)
-                                    .put("to", to)
-                                    .put("bucketMillis", bucketMillis)
-                                    .put(
-                                            "points",
-                                            points.elements().stream()
-                                                    .map(ReplyFields::strings)
-                                                    .toList())));
+            String end = Long.toString(to);
+            return node.ask("TS.RANGE", key, start, end, "COUNT", Integer.toString(POINTS_MAX + 1))
+                    .compose(samples -> {
+                        if (samples.elements().size() <= POINTS_MAX) {
+                            return Future.succeededFuture(withPoints(series, 1, samples));
+                        }
+                        long bucketMillis = (to - from) / POINTS_MAX + 1;
+                        String bucket = Long.toString(bucketMillis);
+                        return node.ask("TS.RANGE", key, start, end, "ALIGN", start, "AGGREGATION", "avg", bucket)
+                                .map(means -> withPoints(series, bucketMillis, means));
+                    });
         });
+    }
+
+    private static JsonObject withPoints(JsonObject series, long bucketMillis, Reply points) {
+        return JsonObject.of(
+                "series",
+                series.put("bucketMillis", bucketMillis)
+                        .put(
+                                "points",
+                                points.elements().stream()
+                                        .map(ReplyFields::strings)
+                                        .toList()));
     }
 
     private static JsonObject describe(Reply info) {

@@ -72,7 +72,7 @@ public final class Operations {
                     if (plan.isStopped() || !plan.fingerprint().equals(request.text("agreed"))) {
                         request.audit(
                                 request.text("node"),
-                                List.of(operation),
+                                operation,
                                 plan.isStopped() ? "refused: checks" : "refused: changed");
                         return Future.succeededFuture(plan.toJson().put("changed", true));
                     }

@@ -2,6 +2,7 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
+import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
@@ -74,13 +75,14 @@ final class PlanRun {
     }
 
     private Future<String> send(Step.Send step) {
-        Future<Void> recorded = request.audit(step.node(), step.command());
+        String command = CommandText.audited(step.command());
+        Future<Void> recorded = request.audit(step.node(), command);
         return (begun ? Future.<Void>succeededFuture() : recorded)
                 .compose(ready -> {
                     begun = true;
                     return deliver(step, step.isRepeatable() ? ATTEMPTS_MAX : 1)
                             .onSuccess(reply -> onAccepted.accept(step))
-                            .onFailure(cause -> request.audit(step.node(), step.command(), "failed"));
+                            .onFailure(cause -> request.audit(step.node(), command, "failed"));
                 })
                 .map(reply -> Escapes.line(ReplyFields.bytes(reply)));
     }

@@ -73,6 +73,11 @@ final class RoutinePlans {
     static OperationPlan resume(Situation family) {
         OperationPlan plan = new OperationPlan();
         plan.then(Step.send(family.target().id(), "CLIENT", "UNPAUSE"));
+        // A pause stays on its server through a failover. A deposed master that would accept writes stays paused.
+        family.replicas().stream()
+                .filter(other -> !other.id().equals(family.target().id()))
+                .filter(other -> other.isReplica() || other.writeQuorum().isActive())
+                .forEach(other -> plan.then(Step.attempt(other.id(), "CLIENT", "UNPAUSE")));
         plan.effect(Message.of("effect.resume"));
         return plan;
     }

@@ -4,6 +4,8 @@ import dev.vedette.console.api.Api;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
+import dev.vedette.console.client.CommandTable;
+import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
@@ -15,16 +17,17 @@ import dev.vedette.console.settings.Credentials;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.Words;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
+import java.net.ConnectException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -127,15 +130,52 @@ public final class Shell {
      */
     private Future<JsonObject> run(ApiRequest request) {
         NodeView node = node(request);
-        List<String> command = Words.split(ByteText.encode(request.text("line")));
-        if (command == null || command.isEmpty()) {
-            throw new Refusal(400, Message.of(command == null ? "shell.bad-quotes" : "shell.empty"));
+        List<String> command = ShellLine.parse(request.text("line"));
+        return tableFor(request, node, command).compose(table -> {
+            Optional<CommandTable.Entry> entry = table.find(command);
+            String audited = CommandText.audited(
+                    table.redact(command),
+                    index -> entry.isPresent() && entry.get().isKey(index, command.size()));
+            Optional<Role> needed = ShellPermissions.needed(command, table);
+            if (!request.may(needed.orElse(Role.ADMINISTRATOR))) {
+                request.audit(node.id(), audited, "refused");
+                request.require(needed.orElseThrow(
+                        () -> new Refusal(403, Message.of("shell.unlisted", "node", node.id()))));
+            }
+            return run(request, node, command, audited);
+        });
+    }
+
+    /**
+     * Queries the command's entry if the role or the audit text depends on it. Uses another connection, because the shell's may be
+     * in a transaction.
+     */
+    private Future<CommandTable> tableFor(ApiRequest request, NodeView node, List<String> command) {
+        boolean decidesRole = !request.may(Role.ADMINISTRATOR)
+                && ShellPermissions.needed(command, CommandTable.EMPTY).isEmpty();
+        if (!decidesRole
+                && !CommandTable.needsRedaction(command)
+                && command.stream().allMatch(word -> word.length() <= CommandText.AUDITED_BYTES_MAX)) {
+            return Future.succeededFuture(CommandTable.EMPTY);
         }
-        Role needed = ShellPermissions.needed(command);
-        if (!request.may(needed)) {
-            request.audit(node.id(), command, "refused");
-        }
-        request.require(needed);
+        List<String> query = List.of("COMMAND", "INFO", command.getFirst());
+        return calls.query(node, query, nodes.loginFor(node))
+                .expecting(reply -> !reply.isError())
+                .recover(_ -> calls.run(node, query, typedLogin(request)))
+                .transform(done -> {
+                    if (done.succeeded() && !done.result().isError()) {
+                        return Future.succeededFuture(new CommandTable(done.result()));
+                    } else if (!decidesRole) {
+                        return Future.succeededFuture(CommandTable.EMPTY);
+                    }
+                    Message cause = done.failed()
+                            ? Refusal.reasonOf(unreachable(node, done.cause()))
+                            : Message.of("node.replied", "node", node.id(), "reply", ReplyFields.bytes(done.result()));
+                    return Future.failedFuture(new Refusal(502, Message.of("shell.no-table", "cause", cause)));
+                });
+    }
+
+    private Future<JsonObject> run(ApiRequest request, NodeView node, List<String> command, String audited) {
         ShellSessions.Session session = request.text("session").isEmpty() ? null : session(request);
         if (session == null ? ConnectionEffects.isStateful(command) : ConnectionEffects.isStreaming(command)) {
             throw new Refusal(
@@ -153,7 +193,7 @@ public final class Shell {
         return prompt.compose(asked -> {
             String question = asked.getString("question", "");
             return question.isEmpty() || question.equals(request.text("agreed"))
-                    ? execute(request, node, session, command, database)
+                    ? execute(request, node, session, command, audited, database)
                     : Future.succeededFuture(asked);
         });
     }
@@ -178,6 +218,7 @@ public final class Shell {
             NodeView node,
             ShellSessions.@Nullable Session session,
             List<String> command,
+            String audited,
             long database) {
         String name = command.getFirst().toUpperCase(Locale.ROOT);
         // Log only the command name, because arguments may be secret.
@@ -195,11 +236,13 @@ public final class Shell {
             onFailover.accept(node.following().master(), request.caller().name());
         }
         AtomicLong startedNanos = new AtomicLong();
-        return request.audited(database == 0 ? node.id() : node.id() + "/" + database, command, () -> {
+        return request.audited(database == 0 ? node.id() : node.id() + "/" + database, audited, () -> {
                     startedNanos.set(System.nanoTime());
                     return session == null
                             ? calls.run(node, command, typedLogin(request))
-                                    .recover(cause -> Future.failedFuture(unreachable(node, cause)))
+                                    .recover(cause -> wasNotSent(cause)
+                                            ? Future.failedFuture(unreachable(node, cause))
+                                            : NodeSession.unconfirmed(unreachable(node, cause)))
                             : send(session, command);
                 })
                 .map(reply -> {
@@ -261,8 +304,16 @@ public final class Shell {
         return new Credentials(ByteText.encode(request.text("user")), ByteText.encode(request.text("password")));
     }
 
+    private static boolean wasNotSent(Throwable cause) {
+        return cause instanceof ConnectException || hasNoHandler(cause);
+    }
+
+    private static boolean hasNoHandler(Throwable cause) {
+        return cause instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS;
+    }
+
     private static Refusal unreachable(NodeView node, Throwable cause) {
-        return cause instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS
+        return hasNoHandler(cause)
                 ? new Refusal(502, Message.of("shell.no-handler", "node", node.id()))
                 : NodeSession.unreachable(node.id(), cause);
     }

@@ -1,80 +1,59 @@
 package dev.vedette.console.shell;
 
 import dev.vedette.console.api.Role;
+import dev.vedette.console.client.CommandTable;
+import dev.vedette.syntax.ByteText;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Determines the minimum role for a shell command. */
+/** Derives the minimum role for a shell command from its flags, categories and keys in the node's command table. */
 final class ShellPermissions {
 
-    /** Commands that flush, stop or reconfigure a server, reveal its passwords, or run code that could. */
-    private static final Set<String> ADMINISTRATIVE = Set.of(
-            "FLUSHALL",
-            "FLUSHDB",
-            "SWAPDB",
-            "SHUTDOWN",
-            "REPLICAOF",
-            "SLAVEOF",
-            "DEBUG",
-            "PFDEBUG",
-            "CONFIG",
-            "MIGRATE",
-            "EVAL",
-            "EVALSHA",
-            "FCALL",
-            "SYNC",
-            "PSYNC",
-            "REPLCONF",
-            "CONTROL");
+    /**
+     * Diagnostics and routine operations. The table gives them the same {@code admin} flag as SHUTDOWN. They also work while a
+     * node cannot reply to COMMAND INFO, as during a long script.
+     */
+    private static final Pattern FOR_OPERATORS = Pattern.compile(
+            "(auth|hello|bgsave|bgrewriteaof|save|failover|monitor|client|slowlog|commandlog|latency|hotkeys"
+                    + "|(script|function) kill|module list|acl (cat|whoami)"
+                    + "|cluster (info|nodes|slots|shards|keyslot|myid|replicas|slaves|voters|getslotmigrations"
+                    + "|count-failure-reports|migration status)"
+                    + "|sentinel ((master|replica|slave|sentinel)s|master|primary|primaries|ckquorum|myid|info-cache|help"
+                    + "|get-(master|primary)-addr-by-name|pending-scripts|failover|quorum status))( .*)?",
+            Pattern.DOTALL);
 
-    /** Container commands of which operators may run only the listed subcommands. */
-    private static final Map<String, Set<String>> FOR_OPERATORS = Map.of(
-            "ACL", Set.of("WHOAMI", "CAT"),
-            "MODULE", Set.of("LIST"),
-            "SCRIPT", Set.of("EXISTS", "KILL"),
-            "FUNCTION", Set.of("LIST", "STATS", "KILL"),
-            "CLUSTER", Set.of("INFO", "NODES", "SLOTS", "SHARDS", "KEYSLOT", "MYID", "GETSLOTMIGRATIONS"),
-            "SENTINEL",
-                    Set.of(
-                            "MASTERS",
-                            "MASTER",
-                            "REPLICAS",
-                            "SLAVES",
-                            "SENTINELS",
-                            "GET-MASTER-ADDR-BY-NAME",
-                            "CKQUORUM",
-                            "MYID",
-                            "INFO-CACHE",
-                            "FAILOVER"));
+    /** Not flagged as administrative by every server. Sentinels take their configuration from the hello channel. */
+    private static final Pattern FOR_ADMINISTRATORS =
+            Pattern.compile("_.*|ft\\._?(config|drop|debug).*|script flush.*|publish __sentinel__.*", Pattern.DOTALL);
 
-    /** The core commands, and those of JSON, time series and the probabilistic types. */
-    private static final Pattern KNOWN_NAME = Pattern.compile("((JSON|TS|BF|CF|CMS|TOPK|TDIGEST)\\.)?[A-Z_]+");
-
-    /** The search commands that delete no index or key, and change no setting. */
-    private static final Pattern SEARCH_FOR_OPERATORS = Pattern.compile(
-            "FT\\.(SEARCH|AGGREGATE|CURSOR|INFO|_LIST|TAGVALS|EXPLAIN(CLI)?|PROFILE|HYBRID|SUG(ADD|DEL|GET|LEN)"
-                    + "|CREATE|ALTER|ALIAS(ADD|UPDATE|DEL))");
+    /** Other modules can flag a command as they like, even one that runs code. */
+    private static final Pattern OF_KNOWN_MODULE = Pattern.compile("(json|ts|bf|cf|cms|topk|tdigest|ft)\\..*");
 
     private ShellPermissions() {}
 
-    static Role needed(List<String> command) {
-        String name = command.getFirst().toUpperCase(Locale.ROOT);
-        String first = command.size() > 1 ? command.get(1).toUpperCase(Locale.ROOT) : "";
-        Set<String> allowed = FOR_OPERATORS.get(name);
-        boolean administrative = ADMINISTRATIVE.contains(name)
-                || allowed != null && !allowed.contains(first) && !isQuorumStatus(command)
-                // The effects of other modules' commands are unknown.
-                || !KNOWN_NAME.matcher(name).matches()
-                        && !SEARCH_FOR_OPERATORS.matcher(name).matches()
-                // Sentinels accept configuration updates from this channel.
-                || name.equals("PUBLISH") && first.startsWith("__SENTINEL__");
-        return administrative ? Role.ADMINISTRATOR : Role.OPERATOR;
+    /** Returns the role; empty if it depends on an entry that the table lacks. */
+    static Optional<Role> needed(List<String> command, CommandTable table) {
+        String start = ByteText.lower(String.join(" ", command.subList(0, Math.min(3, command.size()))));
+        if (FOR_ADMINISTRATORS.matcher(start).matches()) {
+            return Optional.of(Role.ADMINISTRATOR);
+        } else if (FOR_OPERATORS.matcher(start).matches()) {
+            return Optional.of(Role.OPERATOR);
+        }
+        return table.find(command).map(entry -> isAdministrative(entry) ? Role.ADMINISTRATOR : Role.OPERATOR);
     }
 
-    private static boolean isQuorumStatus(List<String> command) {
-        return command.size() > 2 && String.join(" ", command.subList(0, 3)).equalsIgnoreCase("SENTINEL QUORUM STATUS");
+    private static boolean isAdministrative(CommandTable.Entry entry) {
+        List<String> flags = entry.flags();
+        boolean writes = flags.contains("write");
+        // FLUSHALL and MIGRATE, but not SORT or RESTORE, which write only the keys that they name.
+        boolean reachesFar = writes && entry.categories().contains("@dangerous") && entry.firstKey() != 1;
+        // A script that is run with keys, or a change to the functions.
+        boolean runsCode = entry.categories().contains("@scripting")
+                && !flags.contains("readonly")
+                && (writes || flags.contains("movablekeys"));
+        boolean foreign = (entry.name().contains(".") || (flags.contains("module") && entry.firstKey() <= 0))
+                && !OF_KNOWN_MODULE.matcher(entry.name()).matches();
+        return flags.contains("admin") || reachesFar || runsCode || foreign;
     }
 }

@@ -205,7 +205,7 @@ public final class ConsoleServer {
 
     private void events(RoutingContext context) {
         advance();
-        if (!browsers.add(context.response(), () -> AccessSetup.isStillAdmitted(context), clock.getAsLong())) {
+        if (!browsers.add(context.response(), () -> Caller.isStillAdmitted(context), clock.getAsLong())) {
             Api.refuse(context, 503, Message.of("request.too-many-browsers"));
         }
     }

@@ -1,15 +1,16 @@
 package dev.vedette.console.traffic;
 
+import dev.vedette.console.client.CommandTable;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.syntax.ByteText;
-import dev.vedette.wire.resp.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Counts the accesses per key in MONITOR output. OBJECT FREQ would need an LFU eviction policy and a scan of all keys,
@@ -39,44 +40,33 @@ final class KeyAccessCounts {
             Map.entry("zinterstore", 2),
             Map.entry("zdiffstore", 2));
 
-    private record Spec(boolean writes, int first, int last, int step) {}
-
     private record Uses(int all, int writes) {
         Uses plus(Uses other) {
             return new Uses(all + other.all, writes + other.writes);
         }
     }
 
-    private final Map<String, Spec> specs = new HashMap<>();
+    private final CommandTable table;
     private final Map<String, Uses> uses = new HashMap<>();
     private final long database;
     private final String prefix;
     private int commands;
 
-    /** Counts the keys of one database that start with a prefix; {@code commandTable} is the reply to COMMAND. */
-    KeyAccessCounts(Reply commandTable, long database, String prefix) {
+    /** Counts the keys of one database that start with a prefix. */
+    KeyAccessCounts(CommandTable table, long database, String prefix) {
+        this.table = table;
         this.database = database;
         this.prefix = prefix;
-        for (Reply entry : commandTable.elements()) {
-            specs.put(
-                    ReplyFields.bytes(ReplyFields.at(entry, 0)),
-                    new Spec(
-                            ReplyFields.strings(ReplyFields.at(entry, 2)).contains("write"),
-                            (int) ReplyFields.number(ReplyFields.at(entry, 3)),
-                            (int) ReplyFields.number(ReplyFields.at(entry, 4)),
-                            (int) ReplyFields.number(ReplyFields.at(entry, 5))));
-        }
     }
 
     void count(MonitorLine line) {
         commands++;
-        String name = ByteText.lower(line.command().getFirst());
-        Spec spec = specs.get(name);
-        if (spec != null && line.database() == database) {
-            keys(name, spec, line.command()).stream()
+        table.find(line.command()).filter(_ -> line.database() == database).ifPresent(entry -> {
+            Uses use = new Uses(1, entry.flags().contains("write") ? 1 : 0);
+            keys(entry, line.command()).stream()
                     .filter(key -> key.startsWith(prefix))
-                    .forEach(key -> uses.merge(key, new Uses(1, spec.writes ? 1 : 0), Uses::plus));
-        }
+                    .forEach(key -> uses.merge(key, use, Uses::plus));
+        });
     }
 
     /** Returns whether the sample is large enough to stop MONITOR, which slows the node down. */
@@ -102,12 +92,12 @@ final class KeyAccessCounts {
                         .toList());
     }
 
-    private static List<String> keys(String name, Spec spec, List<String> command) {
-        List<String> keys = new ArrayList<>();
-        int last = spec.last < 0 ? command.size() + spec.last : Math.min(spec.last, command.size() - 1);
-        for (int i = spec.first; i > 0 && i <= last; i += Math.max(1, spec.step)) {
-            keys.add(command.get(i));
-        }
+    private static List<String> keys(CommandTable.Entry entry, List<String> command) {
+        String name = entry.name();
+        List<String> keys = IntStream.range(1, command.size())
+                .filter(index -> entry.isKey(index, command.size()))
+                .mapToObj(command::get)
+                .collect(Collectors.toCollection(ArrayList::new));
         Integer countAt = KEY_COUNT_AT.get(name);
         if (countAt != null && countAt < command.size()) {
             command.stream()

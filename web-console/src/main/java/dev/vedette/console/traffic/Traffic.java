@@ -4,6 +4,7 @@ import dev.vedette.client.Connection;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
+import dev.vedette.console.client.CommandTable;
 import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
@@ -21,15 +22,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Runs MONITOR and subscriptions on behalf of a browser. Each stream ends at its time or size limit, or when the
- * browser or the node disconnects.
+ * Runs MONITOR and subscriptions on behalf of a browser. Each stream ends at its time or size limit, when the
+ * browser or the node disconnects, or when the user's login or role changes.
  */
 public final class Traffic {
 
     private static final int SECONDS_MAX = 60;
     private static final int LISTENERS_MAX = 4;
+    private static final int ADMISSION_CHECK_MILLIS = 500;
     private static final int MESSAGE_BYTES_MAX = 2048;
     private static final String HELLO_CHANNEL = "__sentinel__:hello";
 
@@ -45,33 +49,41 @@ public final class Traffic {
         this.nodes = nodes;
     }
 
-    /** Streams the commands whose text or client contains {@code filter}. */
+    /** Streams the commands whose client or untruncated text contains {@code filter}. */
     public Future<JsonObject> monitor(ApiRequest request) {
         String filter = request.text("filter").toLowerCase(Locale.ROOT);
-        return stream(
+        return nodes.with(
                 request,
-                List.of("MONITOR"),
-                reply -> MonitorLine.parse(ReplyFields.bytes(reply))
-                        .filter(line ->
-                                withHeartbeats(request) || !isHeartbeat(line.command()) && !isProbe.test(line.client()))
-                        .map(line -> JsonObject.of(
-                                "at",
-                                line.millis(),
-                                "db",
-                                line.database(),
-                                "source",
-                                Escapes.line(line.client()),
-                                "text",
-                                CommandText.of(line.command())))
-                        .filter(line -> (line.getString("source") + " " + line.getString("text"))
-                                .toLowerCase(Locale.ROOT)
-                                .contains(filter)));
+                node -> node.call(List.of("COMMAND"))
+                        .map(CommandTable::new)
+                        .compose(table -> stream(
+                                request,
+                                node,
+                                List.of("MONITOR"),
+                                reply -> MonitorLine.parse(ReplyFields.bytes(reply))
+                                        .filter(line -> withHeartbeats(request)
+                                                || !isHeartbeat(line.command()) && !isProbe.test(line.client()))
+                                        .flatMap(line -> matching(line, table.redact(line.command()), filter)))));
+    }
+
+    /** The filter sees only the redacted command, so that it cannot be used to guess a password. */
+    private static Optional<JsonObject> matching(MonitorLine line, List<String> command, String filter) {
+        String source = Escapes.line(line.client());
+        String shown = CommandText.of(command);
+        boolean matches = Stream.<Supplier<String>>of(() -> shown, () -> Escapes.line(String.join(" ", command)))
+                .anyMatch(text ->
+                        (source + " " + text.get()).toLowerCase(Locale.ROOT).contains(filter));
+        return matches
+                ? Optional.of(
+                        JsonObject.of("at", line.millis(), "db", line.database(), "source", source, "text", shown))
+                : Optional.empty();
     }
 
     /** Streams the messages of the channels that match {@code pattern}. */
     public Future<JsonObject> subscribe(ApiRequest request) {
-        return stream(
+        return nodes.with(request, node -> stream(
                 request,
+                node,
                 List.of("PSUBSCRIBE", Escapes.bytes(request.text("pattern"))),
                 message -> Optional.of(new JsonObject()
                                 .put("at", System.currentTimeMillis())
@@ -84,7 +96,7 @@ public final class Traffic {
                                         Escapes.abbreviated(
                                                 ReplyFields.bytes(ReplyFields.at(message, 3)), MESSAGE_BYTES_MAX)))
                         .filter(line -> withHeartbeats(request)
-                                || !line.getString("source").equals(HELLO_CHANNEL)));
+                                || !line.getString("source").equals(HELLO_CHANNEL))));
     }
 
     public Future<JsonObject> publish(ApiRequest request) {
@@ -108,7 +120,7 @@ public final class Traffic {
                         .compose(master -> node.ask("COMMAND"))
                         .compose(table -> {
                             KeyAccessCounts hot = new KeyAccessCounts(
-                                    table, Nodes.database(request), Escapes.bytes(request.text("prefix")));
+                                    new CommandTable(table), Nodes.database(request), Escapes.bytes(request.text("prefix")));
                             long startNanos = System.nanoTime();
                             return listen(request, node, List.of("MONITOR"), () -> {}, reply -> {
                                         MonitorLine.parse(ReplyFields.bytes(reply))
@@ -138,14 +150,12 @@ public final class Traffic {
     }
 
     private Future<JsonObject> stream(
-            ApiRequest request, List<String> command, Function<Reply, Optional<JsonObject>> toLine) {
+            ApiRequest request, NodeSession node, List<String> command, Function<Reply, Optional<JsonObject>> toLine) {
         JsonLineResponse lines = new JsonLineResponse(request.context().response());
-        return nodes.with(
-                        request,
-                        node -> listen(request, node, command, lines::begin, reply -> {
+        return listen(request, node, command, lines::begin, reply -> {
                             toLine.apply(reply).ifPresent(lines::add);
                             return !lines.isFull();
-                        }))
+                        })
                 .map(end -> JsonObject.of("end", end))
                 .onSuccess(lines::end);
     }
@@ -154,7 +164,7 @@ public final class Traffic {
      * Sends a command and passes on the messages that follow its reply.
      *
      * @param wantsMore receives each message and returns false to stop
-     * @return the reason why the stream ended: {@code time}, {@code full} or {@code closed}
+     * @return the reason why the stream ended: {@code time}, {@code full}, {@code closed} or {@code revoked}
      */
     private Future<String> listen(
             ApiRequest request, NodeSession node, List<String> command, Runnable begun, Predicate<Reply> wantsMore) {
@@ -165,7 +175,9 @@ public final class Traffic {
         }
         Promise<String> end = Promise.promise();
         link.onMessage(message -> {
-            if (!end.future().isComplete() && !wantsMore.test(message)) {
+            if (!request.isStillAdmitted()) {
+                end.tryComplete("revoked");
+            } else if (!end.future().isComplete() && !wantsMore.test(message)) {
                 end.tryComplete("full");
             }
         });
@@ -179,7 +191,15 @@ public final class Traffic {
                 .compose(accepted -> {
                     begun.run();
                     long timer = vertx.setTimer(seconds * 1000, fired -> end.tryComplete("time"));
-                    return end.future().andThen(over -> vertx.cancelTimer(timer));
+                    long check = vertx.setPeriodic(ADMISSION_CHECK_MILLIS, fired -> {
+                        if (!request.isStillAdmitted()) {
+                            end.tryComplete("revoked");
+                        }
+                    });
+                    return end.future().andThen(over -> {
+                        vertx.cancelTimer(timer);
+                        vertx.cancelTimer(check);
+                    });
                 })
                 .andThen(over -> listeners--);
     }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.RecordingLog;
-import dev.vedette.testkit.filesystem.Fault;
 import dev.vedette.testkit.filesystem.FaultyDisk;
+import dev.vedette.testkit.filesystem.FaultyDisk.Fault;
 import dev.vedette.testkit.filesystem.FaultyFileSystem;
 import dev.vedette.testkit.filesystem.StoredFileContract;
 import io.vertx.core.Vertx;
