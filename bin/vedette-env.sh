@@ -98,6 +98,10 @@ vedette_build() {
     echo "Vedette is not built yet and building it needs Maven (mvn), which is not installed." >&2
     return 1
   fi
+  if ! command -v npm > /dev/null; then
+    echo "Building Vedette needs Node.js 26 with npm, which is not installed." >&2
+    return 1
+  fi
   mkdir -p "$vedette_home/target" || return 1
   # Concurrent starts build only once. The Makefile holds this lock while it builds or tests.
   if command -v flock > /dev/null; then

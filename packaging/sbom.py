@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Adds the components that Maven does not know to its CycloneDX SBOM: the Java runtime and an image's Debian packages.
+"""Adds the components that Maven does not know to its CycloneDX SBOM: the Java runtime, npm packages and an image's Debian packages.
 
 Usage: packaging/sbom.py MAVEN_BOM RUNTIME_RELEASE_FILE [IMAGE_ARCHIVE]
 """
@@ -11,6 +11,7 @@ import urllib.parse
 from pathlib import Path
 
 Component = dict[str, str]
+NPM_LOCK = Path(__file__).parent.parent / "web-console/src/main/npm/package-lock.json"
 
 
 def component(kind: str, name: str, version: str, purl_prefix: str) -> Component:
@@ -46,6 +47,8 @@ def main() -> None:
     bom = json.loads(Path(sys.argv[1]).read_text())
     bom.pop("serialNumber", None)
     added = [component("platform", "openjdk", properties(Path(sys.argv[2]).read_text())["JAVA_VERSION"], "generic")]
+    added += [component("library", path.removeprefix("node_modules/"), package["version"], "npm")
+              for path, package in json.loads(NPM_LOCK.read_text())["packages"].items() if path]
     if len(sys.argv) == 4:
         added += image_packages(Path(sys.argv[3]))
     bom["components"] += added

@@ -11,8 +11,9 @@
   <name>Vedette: web console</name>
 
   <properties>
+    <maven.resources.skip>false</maven.resources.skip>
     <transitive.in.tests>:vertx-redis-client</transitive.in.tests>
-    <indirectly.used>org.webjars.npm,:netty-pkitesting</indirectly.used>
+    <indirectly.used>:netty-pkitesting</indirectly.used>
   </properties>
 
   <dependencies>
@@ -28,24 +29,51 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-common</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
 
-    <!-- Browser libraries, served from the jars so that the page works offline. The page's URLs repeat these versions;
-         PageTest fails if they differ. -->
-    <!-- Every later WebJar, up to 10.28.0, has CVE-2026-22028. Its fixes, 10.27.3 and 10.28.2, have no WebJar.
-         10.28.0 also drops E when a keyed list changes from S C M X R K to R E. -->
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.26.4</version><scope>runtime</scope></dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><version>4.5.1</version><scope>runtime</scope>
-      <!-- Already inside chart.umd.js. -->
-      <exclusions><exclusion><groupId>org.webjars.npm</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The browser's libraries are bundled, so that the page works offline. They come from npm, because their WebJars lag. -->
+      <resource>
+        <directory>${project.build.directory}/npm/node_modules</directory><targetPath>vedette-console/lib</targetPath>
+        <includes>
+          <include>preact/dist/preact.mjs</include>
+          <include>preact/hooks/dist/hooks.mjs</include>
+          <include>chart.js/dist/chart.umd.min.js</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>npm-project</id><phase>initialize</phase><goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/npm</outputDirectory>
+              <resources><resource><directory>src/main/npm</directory><includes><include>*.json</include></includes></resource></resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>npm-install</id><phase>generate-resources</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${maven.resources.skip}</skip>
+              <executable>npm</executable>
+              <workingDirectory>${project.build.directory}/npm</workingDirectory>
+              <commandlineArgs>ci --ignore-scripts --prefer-offline --no-audit --no-fund --no-update-notifier --loglevel=error</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <!-- The launcher's tests drive the same browser against live servers. -->
       <plugin>

@@ -46,7 +46,7 @@ class ReleaseTest(unittest.TestCase):
     def test_the_sbom_lists_every_jar(self):
         listed = {each["name"] for each in json.loads(self.file(".cdx.json").read_text())["components"]}
         jars = {re.sub(r"(-linux-\w+|-natives-desktop)?\.jar", "", name[4:]) for name in self.names(".tar.gz") if name.endswith(".jar")}
-        self.assertEqual(set(), (jars - {"launcher"} | {"openjdk"}) - listed)
+        self.assertEqual(set(), (jars - {"launcher"} | {"openjdk", "preact", "chart.js"}) - listed)
         self.assertIn("pkg:deb/", self.file(f"-image-{self.architecture}.cdx.json").read_text())
 
     def test_the_demo_runs_without_java_or_redis_as_a_user(self):

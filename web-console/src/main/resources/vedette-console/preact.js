@@ -1,4 +1,4 @@
-// Typed access to Preact, which index.html loads as a global.
+// Typed access to Preact, which libraries.js makes global.
 
 const {preact, preactHooks} = /** @type {any} */ (window);
 

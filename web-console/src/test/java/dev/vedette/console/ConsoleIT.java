@@ -277,10 +277,14 @@ class ConsoleIT {
                 page.headers().firstValue("Content-Security-Policy").orElse("").contains("script-src 'self'"));
         assertTrue(page.body().contains("app.js"));
         HttpResponse<String> library = http.send(
-                HttpRequest.newBuilder(uri("/webjars/preact/10.26.4/dist/preact.umd.js"))
+                HttpRequest.newBuilder(uri("/lib/preact/dist/preact.mjs"))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         assertEquals(200, library.statusCode());
+        assertTrue(library.headers().firstValue("Content-Type").orElse("").contains("javascript"));
+        for (String outside : List.of("/../dev/vedette/console/Logins.class", "/%2e%2e/dev/vedette/console/Logins.class", "/..%2fdev/vedette/console/Logins.class", "/lib/")) {
+            assertEquals("HTTP/1.1 404 Not Found", raw("GET " + outside + " HTTP/1.1\r\nHost: localhost\r\n\r\n"), outside);
+        }
         HttpResponse<String> health =
                 http.send(HttpRequest.newBuilder(uri("/health")).build(), HttpResponse.BodyHandlers.ofString());
         assertEquals("UP", new JsonObject(health.body()).getString("status"));

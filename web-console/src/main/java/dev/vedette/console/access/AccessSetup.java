@@ -37,6 +37,7 @@ public final class AccessSetup {
     private final LongSupplier clock;
     private final System.Logger log;
     private final AuditFile audit;
+    private final BrowserLogins sessions;
     private String usersProblem = "";
 
     /** @param hasCertificate whether the console presents a client certificate to the nodes */
@@ -47,6 +48,7 @@ public final class AccessSetup {
         this.hasCertificate = hasCertificate;
         this.clock = clock;
         this.log = log;
+        this.sessions = new BrowserLogins(vertx, clock);
         this.audit = new AuditFile(vertx, options.besideHistory(AUDIT_FILE), options.needsLogin(), clock, log);
     }
 
@@ -68,7 +70,7 @@ public final class AccessSetup {
         Api own = new Api(router, audit, false);
         PasswordCheck passwords = new PasswordCheck(vertx, users, audit, clock);
         NodePassword nodePassword = new NodePassword(vertx, options, hasCertificate, audit, clock);
-        LoginRoutes logins = new LoginRoutes(options, users, passwords, nodePassword, new Sessions(clock), audit);
+        LoginRoutes logins = new LoginRoutes(options, users, passwords, nodePassword, sessions, audit);
         logins.mount(router);
         own.get(
                 "/api/audit",
@@ -87,6 +89,11 @@ public final class AccessSetup {
             new SsoRoutes(provider, openId, options, logins, audit, log).mount(router);
             return api;
         });
+    }
+
+    /** Ends all sessions. */
+    public void close() {
+        sessions.close();
     }
 
     private UsersFile openUsers() throws IOException {

@@ -10,11 +10,13 @@ import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +35,13 @@ import org.jspecify.annotations.Nullable;
 final class LoginRoutes {
 
     private static final String BASIC = "Basic ";
-    private static final String SESSION_COOKIE = "session";
     private static final int BODY_BYTES_MAX = 4096;
 
     private final ConsoleSettings options;
     private final UsersFile users;
     private final PasswordCheck passwords;
     private final NodePassword nodePassword;
-    private final Sessions sessions;
+    private final BrowserLogins sessions;
     private final AuditLog audit;
     private final Optional<Caller> anonymous;
 
@@ -49,7 +50,7 @@ final class LoginRoutes {
             UsersFile users,
             PasswordCheck passwords,
             NodePassword nodePassword,
-            Sessions sessions,
+            BrowserLogins sessions,
             AuditLog audit) {
         this.nodePassword = nodePassword;
         this.options = options;
@@ -63,8 +64,9 @@ final class LoginRoutes {
     }
 
     void mount(Router router) {
-        router.route("/api/*").handler(this::identify);
-        router.route("/metrics").handler(this::identify);
+        for (String path : List.of("/api/*", "/metrics")) {
+            withSession(router.route(path)).handler(this::identify);
+        }
         router.get("/api/session").handler(this::session);
         router.post("/api/login")
                 .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
@@ -72,12 +74,17 @@ final class LoginRoutes {
         router.post("/api/logout").handler(this::logOut);
     }
 
+    /** Gives the route's later handlers a session, which {@link #begin} needs. */
+    Route withSession(Route route) {
+        return route.handler(sessions::attachSession).handler(sessions::discardIfUnused);
+    }
+
     private void identify(RoutingContext context) {
         String[] basic = basicCredentials(context.request().getHeader("Authorization"));
         // Basic credentials from a browser are meant for a reverse proxy, so they are ignored.
         boolean browser = context.request().getHeader("Sec-Fetch-Site") != null;
         boolean hasCredentials = basic.length == 2 && !browser;
-        String token = Cookies.read(context, SESSION_COOKIE);
+        Supplier<Optional<Caller>> loggedIn = sessions.caller(context);
         NodePassword guard = activeNodePassword();
         if (guard != null) {
             admitLater(
@@ -86,12 +93,12 @@ final class LoginRoutes {
                             .compose(role -> hasCredentials && role != Role.ADMINISTRATOR
                                     ? guard.check(context, basic[1])
                                     : Future.succeededFuture(
-                                            () -> sessions.caller(token).or(() -> Optional.of(new Caller("", role))))));
+                                            () -> loggedIn.get().or(() -> Optional.of(new Caller("", role))))));
         } else if (hasCredentials && options.needsLogin()) {
             admitLater(
                     context, () -> passwords.check(context, basic[0], basic[1]).map(account -> () -> current(account)));
         } else {
-            admit(context, () -> sessions.caller(token).or(() -> anonymous));
+            admit(context, () -> loggedIn.get().or(() -> anonymous));
         }
     }
 
@@ -186,17 +193,15 @@ final class LoginRoutes {
 
     /** Starts a session. Does not wait for the audit log, so that users can still log in when the disk is full. */
     void begin(RoutingContext context, UserId user, Supplier<Optional<Caller>> caller) {
-        sessions.end(Cookies.read(context, SESSION_COOKIE));
-        Cookies.write(context, SESSION_COOKIE, sessions.begin(user, caller), Sessions.LIFETIME_MILLIS);
+        sessions.begin(context, user, caller);
         audit.record(context, user, "", Message.of("audit.log-in"), "done");
     }
 
     private void logOut(RoutingContext context) {
-        String token = Cookies.read(context, SESSION_COOKIE);
-        sessions.caller(token)
+        sessions.caller(context)
+                .get()
                 .ifPresent(caller -> audit.record(context, caller.user(), "", Message.of("audit.log-out"), "done"));
-        sessions.end(token);
-        Cookies.write(context, SESSION_COOKIE, "", 0);
+        context.session().destroy();
         Api.send(context, 200, new JsonObject());
     }
 }

@@ -6,6 +6,8 @@ import dev.vedette.console.api.UserId;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.OpenIdSettings;
 import dev.vedette.console.text.Message;
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -30,7 +32,7 @@ record SsoRoutes(
 
     void mount(Router router) {
         router.get("/sso/login").handler(this::login);
-        router.get(CALLBACK).handler(this::callback);
+        logins.withSession(router.get(CALLBACK)).handler(this::callback);
     }
 
     private void login(RoutingContext context) {
@@ -39,7 +41,7 @@ record SsoRoutes(
             warn("Single sign-on ignores the forwarded host " + rejectedHost + "; allow it with --allowed-host");
         }
         OpenIdProvider.Attempt attempt = attempt(context, Tokens.random());
-        Cookies.write(context, COOKIE, attempt.verifier(), ATTEMPT_MILLIS);
+        setCookie(context, attempt.verifier(), ATTEMPT_MILLIS);
         provider.loginUrl(attempt)
                 .onSuccess(url -> redirect(context, url))
                 .onFailure(cause -> fail(context, reason(cause)));
@@ -47,8 +49,9 @@ record SsoRoutes(
 
     private void callback(RoutingContext context) {
         HttpServerRequest request = context.request();
-        OpenIdProvider.Attempt attempt = attempt(context, Cookies.read(context, COOKIE));
-        Cookies.write(context, COOKIE, "", 0);
+        Cookie cookie = request.getCookie(BrowserLogins.cookieName(request, COOKIE));
+        OpenIdProvider.Attempt attempt = attempt(context, cookie == null ? "" : cookie.getValue());
+        setCookie(context, "", 0);
         String code = request.getParam("code", "");
         if (attempt.verifier().isEmpty()) {
             fail(
@@ -67,6 +70,17 @@ record SsoRoutes(
                     .onSuccess(claims -> admit(context, claims))
                     .onFailure(cause -> fail(context, reason(cause)));
         }
+    }
+
+    /** The attempt is kept in the browser, because a session would let anyone fill the console's memory. */
+    private static void setCookie(RoutingContext context, String verifier, long lifetimeMillis) {
+        context.response()
+                .addCookie(Cookie.cookie(BrowserLogins.cookieName(context.request(), COOKIE), verifier)
+                        .setPath("/")
+                        .setMaxAge(lifetimeMillis / 1000)
+                        .setHttpOnly(true)
+                        .setSecure(PublicAddress.isHttps(context.request()))
+                        .setSameSite(CookieSameSite.LAX));
     }
 
     private void admit(RoutingContext context, UserClaims claims) {

@@ -19,6 +19,8 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.FileSystemAccess;
+import io.vertx.ext.web.handler.StaticHandler;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -46,6 +48,7 @@ public final class ConsoleServer {
     private final Browsers browsers;
     private final LongSupplier clock;
     private final OriginCheck originCheck;
+    private final AccessSetup access;
     private final System.Logger log;
     private final Vertx vertx;
     private final ConsoleSettings options;
@@ -74,6 +77,7 @@ public final class ConsoleServer {
         this.log = log;
         this.state = new StateJson(cluster, options.readOnly());
         this.browsers = new Browsers(state);
+        this.access = new AccessSetup(vertx, options, tls.hasClientCertificate(), clock, log);
         this.originCheck = new OriginCheck(options);
         this.server = KeepAlive.enable(vertx.createHttpServer(tls.apply(new HttpServerOptions()
                 .setHost(options.host())
@@ -86,17 +90,16 @@ public final class ConsoleServer {
         state.advance(cluster.view(clock.getAsLong()));
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
-        return new AccessSetup(vertx, options, tls.hasClientCertificate(), clock, log)
-                .mount(router)
+        return access.mount(router)
                 .compose(api -> {
                     mountState(router, api);
                     routes.accept(api);
-                    mountPage(router);
-                    return server.requestHandler(router)
-                            .listen()
-                            .map(HttpServer::actualPort)
-                            .recover(this::cannotListen);
-                });
+                    return mountPage(router);
+                })
+                .compose(_ -> server.requestHandler(router)
+                        .listen()
+                        .map(HttpServer::actualPort)
+                        .recover(this::cannotListen));
     }
 
     private Future<Integer> cannotListen(Throwable cause) {
@@ -126,6 +129,7 @@ public final class ConsoleServer {
     /** Ends all streams and closes the port. */
     public Future<Void> close() {
         browsers.close();
+        access.close();
         return server.close();
     }
 
@@ -147,13 +151,8 @@ public final class ConsoleServer {
         router.get("/api/events").handler(api.demand(Role.VIEWER)).handler(this::events);
     }
 
-    private void mountPage(Router router) {
+    private Future<?> mountPage(Router router) {
         router.route("/api/*").handler(context -> Api.refuse(context, 404, Message.of("request.not-found")));
-        // Library paths include the version, so browsers may cache these files forever.
-        router.route("/webjars/*")
-                .handler(new PageFiles(
-                        "/webjars/", "META-INF/resources/webjars/", "public, immutable, max-age=31536000"));
-        router.route().handler(new PageFiles("/", "vedette-console/", "no-cache"));
         router.errorHandler(500, context -> {
             log.log(
                     System.Logger.Level.WARNING,
@@ -162,6 +161,17 @@ public final class ConsoleServer {
             Api.refuse(context, 500, Message.of("request.failed"));
         });
         router.errorHandler(413, context -> Api.refuse(context, 413, Message.of("request.too-long")));
+        return vertx.executeBlocking(() -> PageDirectory.provide(options.besideHistory("console-pages")))
+                .onSuccess(directory -> router.route()
+                        .handler(StaticHandler.create(FileSystemAccess.ROOT, directory.toString())
+                                .setDefaultContentEncoding("UTF-8")
+                                // A file's time does not identify its version, so a browser could keep an outdated script.
+                                .setCachingEnabled(false)))
+                .onFailure(cause -> log.log(
+                        System.Logger.Level.WARNING,
+                        "The console serves only its API and metrics, because it cannot unpack its page into --dir or the temporary directory: "
+                                + cause))
+                .otherwiseEmpty();
     }
 
     private void admit(RoutingContext context) {

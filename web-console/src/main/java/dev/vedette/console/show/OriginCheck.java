@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OriginCheck {
 
+    /** The hash is that of the import map in index.html, which can only be inline. */
     private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+            "default-src 'none'; script-src 'self' 'sha256-kABJYw33sX/G85k2fv/aKweYOvIillq4bAXcqd9tML4='; "
+                    + "style-src 'self'; img-src 'self' data:; "
                     + "font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private final ConsoleSettings options;

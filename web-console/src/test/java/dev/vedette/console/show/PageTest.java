@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.filesystem.FaultyDisk;
+import dev.vedette.testkit.filesystem.FaultyFileSystem;
+import dev.vedette.testkit.filesystem.StoredFileContract;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,10 +17,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,15 +56,37 @@ class PageTest {
     }
 
     @Test
-    void everyLibraryThatThePageNamesIsInAJar() throws IOException {
-        Matcher libraries = Pattern.compile("src=\"(webjars/[^\"]+)\"").matcher(page("index.html"));
-        int found = 0;
-        while (libraries.find()) {
-            String resource = "/META-INF/resources/" + libraries.group(1);
-            assertNotNull(PageTest.class.getResource(resource), resource + ": is the version that of the pom?");
-            found++;
+    void everyLibraryThatThePageNamesIsBundled() throws IOException {
+        List<String> libraries = found("(lib/[\\w./]+js)", page("index.html") + page("libraries.js"))
+                .distinct()
+                .toList();
+        assertEquals(3, libraries.size(), libraries.toString());
+        libraries.forEach(library -> assertNotNull(PageTest.class.getResource("/vedette-console/" + library), library));
+    }
+
+    @Test
+    void aJarIsUnpackedPrivatelyAndOnlyWhereItDiffers(@TempDir Path home) throws IOException {
+        Path archive = home.resolve("console.jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(archive))) {
+            for (String name : List.of("vedette-console/index.html", "vedette-console/lib/a.js", "Other.class")) {
+                out.putNextEntry(new JarEntry(name));
+                out.write('x');
+            }
         }
-        assertTrue(found >= 3, "libraries found: " + found);
+        FaultyDisk disk = FaultyFileSystem.mount(Files.createDirectory(home.resolve("disk")));
+        Path pages = disk.root().resolve("pages");
+        try (JarFile jar = new JarFile(archive.toFile())) {
+            assertEquals(pages, PageDirectory.provide(jar, pages));
+            assertFalse(Files.exists(pages.resolve("Other.class")));
+            assertEquals(List.of(), StoredFileContract.exposed(disk.root()));
+            int operations = disk.operations();
+            PageDirectory.provide(jar, pages);
+            assertEquals(operations, disk.operations(), "a restart writes nothing");
+
+            Files.writeString(pages.resolve("lib/a.js"), "y");
+            assertEquals("x", Files.readString(PageDirectory.provide(jar, pages).resolve("lib/a.js")));
+            assertEquals("x", Files.readString(PageDirectory.provide(jar, archive).resolve("lib/a.js")), "not writable");
+        }
     }
 
     @ParameterizedTest
