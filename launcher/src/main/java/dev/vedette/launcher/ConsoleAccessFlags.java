@@ -40,7 +40,9 @@ final class ConsoleAccessFlags {
             description = "Role of users who are not logged in, such as viewer for a wall display.")
     private @Nullable String anonymous;
 
-    @Option(names = "--protect-metrics", description = "Require a login for /metrics and the state, also on loopback and from this host.")
+    @Option(
+            names = "--protect-metrics",
+            description = "Require a login for /metrics and the state, also on loopback and from this host.")
     private boolean protectMetrics;
 
     /** Builds the options; throws an {@link IllegalArgumentException} for an unknown role. */

@@ -456,7 +456,8 @@ public final class ConsoleMain implements Callable<Integer> {
 
     private Future<?> deploy(Vertx vertx, ConsoleOptions options, ConsoleTls encryption) {
         NotifySocket supervisor = NotifySocket.of("auto", System.getenv(), log);
-        return vertx.deployVerticle(new ConsoleVerticle(options, encryption, web.tlsReloadSeconds, nodes.trustedHosts, null, log))
+        return vertx.deployVerticle(
+                        new ConsoleVerticle(options, encryption, web.tlsReloadSeconds, nodes.trustedHosts, null, log))
                 .onSuccess(serving -> supervisor.ready())
                 .onFailure(failure -> {
                     log.log(Level.WARNING, String.valueOf(failure.getMessage()));

@@ -97,7 +97,12 @@ public final class ConsoleVerticle extends VerticleBase {
      */
     @ApiStatus.Internal
     public ConsoleVerticle(
-            ConsoleOptions options, ConsoleTls tls, int tlsReloadSeconds, List<String> trustedHosts, @Nullable HostNode node, System.Logger log) {
+            ConsoleOptions options,
+            ConsoleTls tls,
+            int tlsReloadSeconds,
+            List<String> trustedHosts,
+            @Nullable HostNode node,
+            System.Logger log) {
         this.options = options;
         this.settings = node == null ? options : new HostedSettings(options, node);
         this.trusted = new TrustedHosts(trustedHosts, options);
@@ -158,7 +163,8 @@ public final class ConsoleVerticle extends VerticleBase {
                     showSoon();
                 },
                 cluster::memberListFailed);
-        Nodes nodes = new Nodes(vertx, settings, trusted, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
+        Nodes nodes = new Nodes(
+                vertx, settings, trusted, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
         StateProbe stateProbe =
                 new StateProbe(calls, nodes, cluster, System::currentTimeMillis, certificates.nodes() != null);
         PauseProbe pauseProbe = new PauseProbe(nodes, cluster, System::currentTimeMillis);

@@ -45,8 +45,8 @@ class AccessIT {
     private static final String PASSWORD = "correct horse";
     private static final String NODE = "127.0.0.1:" + Ports.reserve();
 
-    private static final String COMMAND_TABLE = "*2\r\n*4\r\n+set\r\n:-3\r\n*1\r\n+write\r\n:1\r\n"
-            + "*4\r\n+del\r\n:-2\r\n*1\r\n+write\r\n:1\r\n";
+    private static final String COMMAND_TABLE =
+            "*2\r\n*4\r\n+set\r\n:-3\r\n*1\r\n+write\r\n:1\r\n" + "*4\r\n+del\r\n:-2\r\n*1\r\n+write\r\n:1\r\n";
 
     @TempDir
     Path directory;

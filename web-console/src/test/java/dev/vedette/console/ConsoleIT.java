@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -277,13 +278,17 @@ class ConsoleIT {
                 page.headers().firstValue("Content-Security-Policy").orElse("").contains("script-src 'self'"));
         assertTrue(page.body().contains("app.js"));
         HttpResponse<String> library = http.send(
-                HttpRequest.newBuilder(uri("/lib/preact/dist/preact.mjs"))
-                        .build(),
+                HttpRequest.newBuilder(uri("/lib/preact/dist/preact.mjs")).build(),
                 HttpResponse.BodyHandlers.ofString());
         assertEquals(200, library.statusCode());
         assertTrue(library.headers().firstValue("Content-Type").orElse("").contains("javascript"));
-        for (String outside : List.of("/../dev/vedette/console/Logins.class", "/%2e%2e/dev/vedette/console/Logins.class", "/..%2fdev/vedette/console/Logins.class", "/lib/")) {
-            assertEquals("HTTP/1.1 404 Not Found", raw("GET " + outside + " HTTP/1.1\r\nHost: localhost\r\n\r\n"), outside);
+        for (String outside : List.of(
+                "/../dev/vedette/console/Logins.class",
+                "/%2e%2e/dev/vedette/console/Logins.class",
+                "/..%2fdev/vedette/console/Logins.class",
+                "/lib/")) {
+            assertEquals(
+                    "HTTP/1.1 404 Not Found", raw("GET " + outside + " HTTP/1.1\r\nHost: localhost\r\n\r\n"), outside);
         }
         HttpResponse<String> health =
                 http.send(HttpRequest.newBuilder(uri("/health")).build(), HttpResponse.BodyHandlers.ofString());
@@ -311,10 +316,10 @@ class ConsoleIT {
 
     @Test
     void aReportedAddressGetsThePasswordOnlyIfItsHostIsTrusted() throws Exception {
-        StringBuffer received = new StringBuffer();
+        List<String> received = new CopyOnWriteArrayList<>();
         int announced = vertx.createNetServer()
                 .connectHandler(socket -> socket.handler(bytes -> {
-                    received.append(bytes);
+                    received.add(bytes.toString());
                     socket.write("-NOAUTH Authentication required.\r\n");
                 }))
                 .listen(0, "127.0.0.2")
@@ -335,7 +340,8 @@ class ConsoleIT {
                 .withNodeLogin("", "hunter2");
         console = deploy(options);
 
-        Eventually.match("it is polled", received::toString, bytes -> bytes.indexOf("INFO") < bytes.lastIndexOf("INFO"));
+        Eventually.match(
+                "it is polled", received::toString, bytes -> bytes.indexOf("INFO") < bytes.lastIndexOf("INFO"));
         assertFalse(received.toString().contains("hunter2"), received.toString());
 
         vertx.deployVerticle(new ConsoleVerticle(options, ConsoleTls.NONE, 0, List.of("127.0.0.0/30"), null, LOG))

@@ -327,7 +327,8 @@ class NodeApiIT {
     void anAdditionDoesNotRecreateAKey(String permission) throws Exception {
         client.text("ACL", "SETUSER", "default", permission);
         try {
-            for (String fill : List.of("list RPUSH k a", "hash HSET k a 1", "set SADD k a", "zset ZADD k 1 a", "stream XADD k * a 1")) {
+            for (String fill : List.of(
+                    "list RPUSH k a", "hash HSET k a 1", "set SADD k a", "zset ZADD k 1 a", "stream XADD k * a 1")) {
                 String[] words = fill.split(" ");
                 String value = words[0].equals("stream") ? "f = 1" : "1";
                 edit(409, "add", words[0], JsonObject.of("name", "f"), value);

@@ -678,8 +678,9 @@ class OperatingBrowserIT {
         String chart = "const chart = Chart.getChart(document.querySelector('[data-chart=series] canvas')); return ";
         browser.awaitEqual(
                 "every date has its year",
-                true,
-                () -> browser.script(chart + "chart?.scales.x.ticks.filter(tick => / 202\\d$/.test(tick.label)).length > 2"));
+                "true",
+                () -> String.valueOf(browser.script(
+                        chart + "chart?.scales.x.ticks.filter(tick => / 202\\d$/.test(tick.label)).length > 2")));
         look("series-years");
 
         new Actions(browser.driver())
@@ -690,9 +691,11 @@ class OperatingBrowserIT {
         browser.awaitText("[data-chart=series] .legend", "Value");
         browser.awaitEqual(
                 "the points are the samples",
-                true,
-                () -> browser.script(chart
-                        + "chart?.data.datasets[0]?.data.every(p => p.y === 1234616 && (p.x - 1600000000000) % 86400000 === 0)"));
+                "true",
+                () -> String.valueOf(
+                        browser.script(
+                                chart
+                                        + "chart?.data.datasets[0]?.data.every(p => p.y === 1234616 && (p.x - 1600000000000) % 86400000 === 0)")));
         look("series-zoomed");
         ask(master, "DEL", "daily");
     }

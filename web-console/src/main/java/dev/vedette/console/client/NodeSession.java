@@ -50,7 +50,8 @@ public final class NodeSession {
 
     /** Like {@link #ask}, but first writes the command to the audit log. */
     public Future<Reply> audited(ApiRequest request, List<String> command) {
-        return request.audited(id, CommandText.audited(command), () -> call(command).recover(NodeSession::unconfirmed))
+        return request.audited(
+                        id, CommandText.audited(command), () -> call(command).recover(NodeSession::unconfirmed))
                 .map(this::unlessError);
     }
 

@@ -118,7 +118,8 @@ public final class Nodes {
 
     /** Like {@link #with(String, Function)}, but also accepts unknown addresses. */
     public <T> Future<T> withAny(String address, Function<NodeSession, Future<T>> work) {
-        NodeLogin login = trusted.includes(address) ? options.logins().at(address).getFirst() : Credentials.NONE;
+        NodeLogin login =
+                trusted.includes(address) ? options.logins().at(address).getFirst() : Credentials.NONE;
         return find(address).filter(node -> node.via() != NodeView.Via.MENTION).isPresent()
                 ? with(address, work)
                 : use(connect(address, address, login), work);

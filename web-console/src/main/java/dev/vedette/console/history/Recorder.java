@@ -49,6 +49,7 @@ public final class Recorder {
     private final Alerts alerts;
     private final @Nullable Journal alertJournal;
     private final @Nullable Journal eventJournal;
+    private final @Nullable Journal webhookJournal;
     private final Future<HttpClients> webhookClient;
     private final List<Webhook> webhooks;
 
@@ -61,10 +62,12 @@ public final class Recorder {
         this.webhookClient = options.webhooks().isEmpty()
                 ? Future.succeededFuture()
                 : HttpClients.create(vertx, options.outboundCaFiles(), log);
-        this.webhooks = options.webhooks().stream()
-                .map(url -> new Webhook(vertx, webhookClient, URI.create(url), log))
-                .toList();
         Path directory = options.besideHistory(DIRECTORY);
+        this.webhookJournal =
+                directory == null ? null : new Journal(vertx, directory, "webhooks", Alerts.KEEP_MILLIS, log);
+        this.webhooks = options.webhooks().stream()
+                .map(url -> new Webhook(vertx, webhookClient, URI.create(url), webhookJournal, log))
+                .toList();
         this.alertJournal = directory == null ? null : new Journal(vertx, directory, "alerts", Alerts.KEEP_MILLIS, log);
         this.eventJournal = directory == null ? null : new Journal(vertx, directory, "events", Alerts.KEEP_MILLIS, log);
         if (directory != null) {
@@ -86,7 +89,10 @@ public final class Recorder {
      * webhooks is unusable.
      */
     public Future<List<SeenEvent>> restore() {
-        return webhookClient.compose(ready -> replayJournals()).onSuccess(events -> nextEvent = events.size());
+        return webhookClient.compose(ready -> replayJournals()).onSuccess(events -> {
+            nextEvent = events.size();
+            webhooks.forEach(Webhook::resume);
+        });
     }
 
     private Future<List<SeenEvent>> replayJournals() {
@@ -96,6 +102,9 @@ public final class Recorder {
                     trends.subList(trends.indexOf(trend), trends.size()).forEach(coarser -> coarser.restore(row))));
             if (alertJournal != null) {
                 alertJournal.replay(entry -> alerts.restore(Alert.of(entry)));
+            }
+            if (webhookJournal != null) {
+                webhookJournal.replay(entry -> webhooks.forEach(webhook -> webhook.restore(entry)));
             }
             Deque<SeenEvent> events = new ArrayDeque<>();
             if (eventJournal != null) {
@@ -121,7 +130,7 @@ public final class Recorder {
             }
         }
         for (Alert alert : alerts.observe(view)) {
-            webhooks.forEach(webhook -> webhook.send(alert));
+            webhooks.forEach(webhook -> writes.add(webhook.send(alert)));
             if (alertJournal != null) {
                 writes.add(alertJournal.append(view.nowMillis(), alert.json()));
             }

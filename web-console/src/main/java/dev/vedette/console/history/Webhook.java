@@ -1,20 +1,24 @@
 package dev.vedette.console.history;
 
+import dev.vedette.console.disk.Journal;
 import dev.vedette.console.outbound.HttpClients;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
+import java.util.UUID;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Posts alerts to a URL, in order. Failed requests are retried with exponential backoff or after Retry-After, so a receiver may see an ID
- * twice. The log shows only the host, because the rest of a webhook URL is often secret.
+ * twice. A journal keeps the queue through a restart. The log shows only the host, and the journal a digest, because the rest of a webhook URL is often secret.
  */
 final class Webhook {
 
@@ -30,23 +34,57 @@ final class Webhook {
     private final URI url;
     private final System.Logger log;
     private final Deque<Alert> waiting = new ArrayDeque<>();
+    private final @Nullable Journal journal;
+    private final String digest;
     private boolean sending;
 
-    Webhook(Vertx vertx, Future<HttpClients> client, URI url, System.Logger log) {
+    Webhook(Vertx vertx, Future<HttpClients> client, URI url, @Nullable Journal journal, System.Logger log) {
         this.vertx = vertx;
         this.client = client;
         this.url = url;
+        this.journal = journal;
+        this.digest = UUID.nameUUIDFromBytes(url.toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
         this.log = log;
     }
 
-    void send(Alert alert) {
-        if (waiting.size() >= WAITING_MAX) {
-            warn("is too far behind; dropped alert " + waiting.removeFirst().id());
+    /** Applies an entry of the journal, which all webhooks share. Call {@link #resume} after the last. */
+    void restore(JsonObject entry) {
+        if (!digest.equals(entry.getString("webhook"))) {
+            return;
         }
-        waiting.addLast(alert);
+        if (entry.containsKey("queued")) {
+            waiting.addLast(Alert.of(entry.getJsonObject("queued")));
+        } else {
+            long done = entry.getLong("done");
+            waiting.removeIf(alert -> alert.id() == done);
+        }
+    }
+
+    /** Sends the waiting alerts. */
+    void resume() {
         if (!sending) {
             next();
         }
+    }
+
+    private Future<Void> store(String field, Object value) {
+        return journal == null
+                ? Future.succeededFuture()
+                : journal.append(System.currentTimeMillis(), JsonObject.of("webhook", digest, field, value));
+    }
+
+    /** Queues the alert. Completes when the journal has it. */
+    Future<Void> send(Alert alert) {
+        if (waiting.size() >= WAITING_MAX) {
+            long dropped = waiting.removeFirst().id();
+            warn("is too far behind; dropped alert " + dropped);
+            store("done", dropped);
+        }
+        waiting.addLast(alert);
+        Future<Void> stored = store("queued", alert.json());
+        resume();
+        return stored;
     }
 
     private void next() {
@@ -72,6 +110,7 @@ final class Webhook {
             if (status >= 300) {
                 warn("refused alert " + alert.id() + " with status " + status);
             }
+            store("done", alert.id());
             next();
         });
     }

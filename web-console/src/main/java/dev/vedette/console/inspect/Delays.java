@@ -33,9 +33,10 @@ public final class Delays {
         return nodes.with(
                 request,
                 node -> node.ask("SLOWLOG", "GET", SLOW_ENTRIES_MAX)
-                        .compose(log -> tableFor(node, log).map(table -> log.elements().stream()
-                                .map(entry -> slowEntry(entry, table, withArguments))
-                                .toList()))
+                        .compose(log -> tableFor(node, log)
+                                .map(table -> log.elements().stream()
+                                        .map(entry -> slowEntry(entry, table, withArguments))
+                                        .toList()))
                         .compose(entries -> setting(node, "slowlog-log-slower-than")
                                 .map(threshold -> JsonObject.of("thresholdMicros", threshold, "entries", entries))));
     }

@@ -124,19 +124,18 @@ record Edit(List<String> command, List<String> effect, String unchanged) {
     }
 
     private static List<String> addition(ApiRequest request, String key) {
-        return
-                switch (request.text("type")) {
-                    case "list" -> List.of("RPUSH", key, field(request, "value"));
-                    case "hash" -> List.of("HSETNX", key, field(request, "name"), field(request, "value"));
-                    case "set" -> List.of("SADD", key, field(request, "name"));
-                    case "zset" -> List.of("ZADD", key, "NX", value(request), field(request, "name"));
-                    case "stream" ->
-                        Stream.concat(
-                                        Stream.of("XADD", key, "*"),
-                                        text(request, "value").lines().flatMap(Edit::streamField))
-                                .toList();
-                    default -> throw unknown();
-                };
+        return switch (request.text("type")) {
+            case "list" -> List.of("RPUSH", key, field(request, "value"));
+            case "hash" -> List.of("HSETNX", key, field(request, "name"), field(request, "value"));
+            case "set" -> List.of("SADD", key, field(request, "name"));
+            case "zset" -> List.of("ZADD", key, "NX", value(request), field(request, "name"));
+            case "stream" ->
+                Stream.concat(
+                                Stream.of("XADD", key, "*"),
+                                text(request, "value").lines().flatMap(Edit::streamField))
+                        .toList();
+            default -> throw unknown();
+        };
     }
 
     /** Adds to the object or array at the request's {@code path}. */
@@ -162,9 +161,12 @@ record Edit(List<String> command, List<String> effect, String unchanged) {
             }
             // The script turns an empty list of matches into nil.
             case "array" ->
-                new Edit(script("JSON.ARRAPPEND", JsonTree.TYPE, List.of(key, path, value, ""), position, """
+                new Edit(
+                        script("JSON.ARRAPPEND", JsonTree.TYPE, List.of(key, path, value, ""), position, """
                     local lengths = redis.pcall('JSON.ARRAPPEND', key, name, value)
-                    return lengths.err and lengths or lengths[1]"""), List.of("JSON.ARRAPPEND", key, path, value), GONE);
+                    return lengths.err and lengths or lengths[1]"""),
+                        List.of("JSON.ARRAPPEND", key, path, value),
+                        GONE);
             default -> throw unknown();
         };
     }
@@ -188,7 +190,8 @@ record Edit(List<String> command, List<String> effect, String unchanged) {
                     if #value == #old then redis.call('SETRANGE', key, name, value) return 1 end
                     local all = redis.call('GET', key)
                     redis.call('SET', key, all:sub(1, name) .. value .. all:sub(name + #old + 1), 'KEEPTTL')""");
-            case "list" -> guarded(request, value, List.of("LSET", key, name, value), "redis.call('LSET', key, name, value)");
+            case "list" ->
+                guarded(request, value, List.of("LSET", key, name, value), "redis.call('LSET', key, name, value)");
             // HSET clears a field's TTL on servers with field expiration, so the script restores it.
             case "hash" -> guarded(request, value, List.of("HSET", key, name, value), """
                     local expiry = redis.pcall('HPEXPIRETIME', key, 'FIELDS', 1, name)[1] or -1
@@ -200,7 +203,8 @@ record Edit(List<String> command, List<String> effect, String unchanged) {
                         value,
                         List.of("SREM", key, name, "and", "SADD", key, value),
                         "if name ~= value then redis.call('SADD', key, value) redis.call('SREM', key, name) end");
-            case "zset" -> guarded(request, value, List.of("ZADD", key, value, name), "redis.call('ZADD', key, value, name)");
+            case "zset" ->
+                guarded(request, value, List.of("ZADD", key, value, name), "redis.call('ZADD', key, value, name)");
             case JsonTree.TYPE -> guarded(request, value, List.of("JSON.SET", key, name, value), """
                     local set = redis.pcall('JSON.SET', key, name, value)
                     if not set or set.err then return set end""");
@@ -220,7 +224,12 @@ record Edit(List<String> command, List<String> effect, String unchanged) {
             case "hash" -> removeByName(request, key, "HDEL");
             case "set" -> new Edit(List.of("SREM", key, elementName(request)), GONE);
             case "zset" -> removeByName(request, key, "ZREM");
-            case JsonTree.TYPE -> guarded(request, "", List.of("JSON.DEL", key, elementName(request)), "redis.call('JSON.DEL', key, name)");
+            case JsonTree.TYPE ->
+                guarded(
+                        request,
+                        "",
+                        List.of("JSON.DEL", key, elementName(request)),
+                        "redis.call('JSON.DEL', key, name)");
             case "stream" -> removeByName(request, key, "XDEL");
             default -> throw unknown();
         };
@@ -245,12 +254,16 @@ record Edit(List<String> command, List<String> effect, String unchanged) {
             default -> PositionGuard.NONE;
         };
         return new Edit(
-                script(effect.getFirst(), type, List.of(key, name, value, field(request, "digest")), position, """
+                script(
+                        effect.getFirst(),
+                        type,
+                        List.of(key, name, value, field(request, "digest")),
+                        position,
+                        """
                 local old = %s
                 if not old or redis.sha1hex(old) ~= digest then return 0 end
                 %s
-                return 1""".formatted(
-                                READS.get(type), write)),
+                return 1""".formatted(READS.get(type), write)),
                 effect,
                 STALE);
     }

@@ -91,15 +91,17 @@ public final class Edits {
                 .map(deleted -> JsonObject.of("deleted", ReplyFields.number(deleted)));
     }
 
-    private Future<Reply> onMaster(
-            ApiRequest request, String command, Function<NodeSession, Future<Reply>> send) {
+    private Future<Reply> onMaster(ApiRequest request, String command, Function<NodeSession, Future<Reply>> send) {
         String target = target(request);
         AtomicBoolean checked = new AtomicBoolean();
         return nodes.with(
                         request,
                         node -> node.requireMaster().compose(master -> {
                             checked.set(true);
-                            return request.audited(target, command, () -> send.apply(node).recover(NodeSession::unconfirmed))
+                            return request.audited(
+                                            target,
+                                            command,
+                                            () -> send.apply(node).recover(NodeSession::unconfirmed))
                                     .map(node::unlessError);
                         }))
                 .recover(cause -> checked.get() || !(cause instanceof Refusal refusal)

@@ -54,9 +54,7 @@ record PlainEdit(List<String> read, Predicate<Reply> passes, long otherwise) {
     }
 
     private static String text(Reply element) {
-        return element.elements().isEmpty()
-                ? ReplyFields.bytes(element)
-                : Values.entryText(ReplyFields.at(element, 0));
+        return element.elements().isEmpty() ? ReplyFields.bytes(element) : Values.entryText(ReplyFields.at(element, 0));
     }
 
     /** Returns the command's reply, or {@link #otherwise}. Skips the check if the read is forbidden too. */

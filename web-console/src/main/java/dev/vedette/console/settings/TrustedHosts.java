@@ -38,7 +38,10 @@ public final class TrustedHosts {
     /** Also trusts the hosts of all addresses in the settings. */
     public TrustedHosts(List<String> patterns, ConsoleSettings settings) {
         this(patterns);
-        Stream.of(settings.nodes(), settings.sentinels(), settings.logins().nodes().keySet())
+        Stream.of(
+                        settings.nodes(),
+                        settings.sentinels(),
+                        settings.logins().nodes().keySet())
                 .forEach(addresses -> addresses.forEach(this::add));
     }
 
@@ -89,7 +92,9 @@ public final class TrustedHosts {
         try {
             byte[] address = InetAddress.ofLiteral(host).getAddress();
             return address.length == network.length
-                    && new BigInteger(1, address).xor(new BigInteger(1, network)).bitLength()
+                    && new BigInteger(1, address)
+                                    .xor(new BigInteger(1, network))
+                                    .bitLength()
                             <= 8 * network.length - prefixBits;
         } catch (IllegalArgumentException name) {
             return false;

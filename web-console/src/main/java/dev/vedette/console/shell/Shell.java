@@ -139,8 +139,8 @@ public final class Shell {
             Optional<Role> needed = ShellPermissions.needed(command, table);
             if (!request.may(needed.orElse(Role.ADMINISTRATOR))) {
                 request.audit(node.id(), audited, "refused");
-                request.require(needed.orElseThrow(
-                        () -> new Refusal(403, Message.of("shell.unlisted", "node", node.id()))));
+                request.require(
+                        needed.orElseThrow(() -> new Refusal(403, Message.of("shell.unlisted", "node", node.id()))));
             }
             return run(request, node, command, audited);
         });

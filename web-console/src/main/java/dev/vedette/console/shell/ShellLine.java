@@ -18,7 +18,8 @@ final class ShellLine {
         if (command == null || command.isEmpty()) {
             throw new Refusal(400, Message.of(command == null ? "shell.bad-quotes" : "shell.empty"));
         }
-        // Within quotes a line break is a character like any other. Outside them it separates words, which a letter does not.
+        // Within quotes a line break is a character like any other. Outside them it separates words, which a letter
+        // does not.
         List<String> joined = Words.split(withoutBreaks(line));
         if (joined == null || !withoutBreaks(joined).equals(withoutBreaks(command))) {
             throw new Refusal(400, Message.of("shell.several-lines"));

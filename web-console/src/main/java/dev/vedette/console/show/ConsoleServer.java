@@ -165,7 +165,8 @@ public final class ConsoleServer {
                 .onSuccess(directory -> router.route()
                         .handler(StaticHandler.create(FileSystemAccess.ROOT, directory.toString())
                                 .setDefaultContentEncoding("UTF-8")
-                                // A file's time does not identify its version, so a browser could keep an outdated script.
+                                // A file's time does not identify its version, so a browser could keep an outdated
+                                // script.
                                 .setCachingEnabled(false)))
                 .onFailure(cause -> log.log(
                         System.Logger.Level.WARNING,

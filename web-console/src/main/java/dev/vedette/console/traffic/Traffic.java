@@ -81,22 +81,26 @@ public final class Traffic {
 
     /** Streams the messages of the channels that match {@code pattern}. */
     public Future<JsonObject> subscribe(ApiRequest request) {
-        return nodes.with(request, node -> stream(
+        return nodes.with(
                 request,
-                node,
-                List.of("PSUBSCRIBE", Escapes.bytes(request.text("pattern"))),
-                message -> Optional.of(new JsonObject()
-                                .put("at", System.currentTimeMillis())
-                                .put(
-                                        "source",
-                                        Escapes.abbreviated(
-                                                ReplyFields.bytes(ReplyFields.at(message, 2)), MESSAGE_BYTES_MAX))
-                                .put(
-                                        "text",
-                                        Escapes.abbreviated(
-                                                ReplyFields.bytes(ReplyFields.at(message, 3)), MESSAGE_BYTES_MAX)))
-                        .filter(line -> withHeartbeats(request)
-                                || !line.getString("source").equals(HELLO_CHANNEL))));
+                node -> stream(
+                        request,
+                        node,
+                        List.of("PSUBSCRIBE", Escapes.bytes(request.text("pattern"))),
+                        message -> Optional.of(new JsonObject()
+                                        .put("at", System.currentTimeMillis())
+                                        .put(
+                                                "source",
+                                                Escapes.abbreviated(
+                                                        ReplyFields.bytes(ReplyFields.at(message, 2)),
+                                                        MESSAGE_BYTES_MAX))
+                                        .put(
+                                                "text",
+                                                Escapes.abbreviated(
+                                                        ReplyFields.bytes(ReplyFields.at(message, 3)),
+                                                        MESSAGE_BYTES_MAX)))
+                                .filter(line -> withHeartbeats(request)
+                                        || !line.getString("source").equals(HELLO_CHANNEL))));
     }
 
     public Future<JsonObject> publish(ApiRequest request) {
@@ -120,7 +124,9 @@ public final class Traffic {
                         .compose(master -> node.ask("COMMAND"))
                         .compose(table -> {
                             KeyAccessCounts hot = new KeyAccessCounts(
-                                    new CommandTable(table), Nodes.database(request), Escapes.bytes(request.text("prefix")));
+                                    new CommandTable(table),
+                                    Nodes.database(request),
+                                    Escapes.bytes(request.text("prefix")));
                             long startNanos = System.nanoTime();
                             return listen(request, node, List.of("MONITOR"), () -> {}, reply -> {
                                         MonitorLine.parse(ReplyFields.bytes(reply))
@@ -153,9 +159,9 @@ public final class Traffic {
             ApiRequest request, NodeSession node, List<String> command, Function<Reply, Optional<JsonObject>> toLine) {
         JsonLineResponse lines = new JsonLineResponse(request.context().response());
         return listen(request, node, command, lines::begin, reply -> {
-                            toLine.apply(reply).ifPresent(lines::add);
-                            return !lines.isFull();
-                        })
+                    toLine.apply(reply).ifPresent(lines::add);
+                    return !lines.isFull();
+                })
                 .map(end -> JsonObject.of("end", end))
                 .onSuccess(lines::end);
     }

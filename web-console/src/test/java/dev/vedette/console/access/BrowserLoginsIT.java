@@ -47,8 +47,8 @@ class BrowserLoginsIT {
             context.end();
         });
         router.get("/who")
-                .handler(context ->
-                        context.end(logins.caller(context).get().map(Caller::name).orElse("nobody")));
+                .handler(context -> context.end(
+                        logins.caller(context).get().map(Caller::name).orElse("nobody")));
         port = vertx.createHttpServer()
                 .requestHandler(router)
                 .listen(0, "127.0.0.1")

@@ -1,6 +1,7 @@
 package dev.vedette.console.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.ConsoleOptions;
@@ -152,6 +153,34 @@ class RecorderIT {
                 Files.createDirectories(directory.resolve("console-history")).resolve("figures-1440m-0.jsonl"),
                 "{\"at\":" + nowMillis + ",\"nodes\":{\"<b>:1\":[1,42,-1,1,1,1]}}\n");
         assertEquals(List.of(42L), memory(start()));
+    }
+
+    @Test
+    void anUndeliveredAlertSurvivesARestart() throws IOException {
+        List<String> kinds = new CopyOnWriteArrayList<>();
+        HttpServer receiver = vertx.createHttpServer()
+                .requestHandler(request -> request.body().onSuccess(body -> {
+                    kinds.add(body.toJsonObject().getString("kind"));
+                    request.response()
+                            .setStatusCode(kinds.size() == 2 ? 503 : 200)
+                            .putHeader("Retry-After", "3600")
+                            .end();
+                }))
+                .listen(0, "127.0.0.1")
+                .await();
+        String url = "http://127.0.0.1:" + receiver.actualPort() + "/hunter2";
+        Recorder first = start(url);
+        pass(first, 4, FAILED_SAVE);
+        pass(first, 8, "");
+        Eventually.equal("the requests", List.of("raised", "resolved"), () -> List.copyOf(kinds));
+        pass(first, 2, "");
+
+        start(url);
+
+        Eventually.equal("the requests", List.of("raised", "resolved", "resolved"), () -> List.copyOf(kinds));
+        for (Path file : files()) {
+            assertFalse(Files.readString(file).contains("hunter2"), file.toString());
+        }
     }
 
     @Test

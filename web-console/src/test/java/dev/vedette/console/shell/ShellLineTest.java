@@ -12,9 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShellLineTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"DEL a\nGET b", "DEL a \r\n GET b", "DEL \"a\"\nGET b", "DEL a\rb", "DEL\n'a'", "\n", "GET 'a"})
+    @ValueSource(
+            strings = {"DEL a\nGET b", "DEL a \r\n GET b", "DEL \"a\"\nGET b", "DEL a\rb", "DEL\n'a'", "\n", "GET 'a"})
     void anythingButOneCommandIsRefused(String text) {
-        assertEquals(400, assertThrows(Refusal.class, () -> ShellLine.parse(text)).status());
+        assertEquals(
+                400, assertThrows(Refusal.class, () -> ShellLine.parse(text)).status());
     }
 
     @Test

@@ -85,7 +85,8 @@ class PageTest {
 
             Files.writeString(pages.resolve("lib/a.js"), "y");
             assertEquals("x", Files.readString(PageDirectory.provide(jar, pages).resolve("lib/a.js")));
-            assertEquals("x", Files.readString(PageDirectory.provide(jar, archive).resolve("lib/a.js")), "not writable");
+            assertEquals(
+                    "x", Files.readString(PageDirectory.provide(jar, archive).resolve("lib/a.js")), "not writable");
         }
     }
 
