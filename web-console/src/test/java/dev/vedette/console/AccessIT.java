@@ -81,13 +81,17 @@ class AccessIT {
         return new ConsoleOptions().withAccess(new AccessOptions(users(), null, null, false));
     }
 
-    private void start(ConsoleOptions options) {
+    private void deploy(ConsoleOptions options) {
         ConsoleVerticle console = new ConsoleVerticle(
                 options.withPort(0)
                         .withHistoryFile(directory.resolve("failovers.json").toString()),
                 System.getLogger("console"));
         vertx.deployVerticle(console).await();
         port = console.port();
+    }
+
+    private void start(ConsoleOptions options) {
+        deploy(options);
         vertx.eventBus().<NodeCommand>consumer(new NodeAddresses(NODE).command(), message -> {
             List<String> command = message.body().arguments();
             if (command.getFirst().equals("COMMAND")) {
@@ -150,7 +154,7 @@ class AccessIT {
 
     @Test
     void theFirstAdministratorsPasswordIsInAPrivateFile() throws Exception {
-        start(new ConsoleOptions().withAccess(new AccessOptions(directory.resolve("new-users"), null, null, false)));
+        deploy(new ConsoleOptions().withAccess(new AccessOptions(directory.resolve("new-users"), null, null, false)));
         Path file = directory.resolve("console-admin-password");
         assertEquals(200, logIn("admin", Files.readString(file).strip()));
         assertEquals("administrator", role());

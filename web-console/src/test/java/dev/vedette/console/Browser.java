@@ -156,6 +156,17 @@ public final class Browser implements AutoCloseable {
         });
     }
 
+    /** Selects an option. One whose text is its value has no value attribute for a selector to match. */
+    public void choose(String select, String value) {
+        awaitHolds(
+                select + " offers " + value,
+                () -> all(select + " option").stream()
+                        .filter(option -> value.equals(option.getDomProperty("value")))
+                        .findFirst()
+                        .orElseThrow(AssertionError::new)
+                        .click());
+    }
+
     public void type(String css, CharSequence... keys) {
         awaitHolds(css + " takes keys", () -> find(css).sendKeys(keys));
     }

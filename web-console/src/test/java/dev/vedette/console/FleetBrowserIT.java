@@ -187,7 +187,7 @@ class FleetBrowserIT {
                 browser.script("const {data} = Chart.getChart(document.querySelector('canvas')).data.datasets[0];"
                         + "return data.at(-1).x - data[0].x > 22 * 3600_000"));
         browser.screenshots("charts");
-        browser.click("#chart-family option[value=cache]");
+        browser.choose("#chart-family", "cache");
         browser.awaitText("[data-chart=ops] .legend", FLEET.id("cache", 4));
     }
 

@@ -67,7 +67,7 @@ class ModesBrowserIT {
     }
 
     @Test
-    void aClusterIsHealthyBlockedAndFailsOver() {
+    void aClusterIsHealthyBlockedAndFailsOver() throws Exception {
         try (WatchedDeployment cluster =
                 WatchedDeployment.cluster(WatchedDeployment.quorum().setShards(3), directory)) {
             browser.open(cluster.console().url());
@@ -76,6 +76,8 @@ class ModesBrowserIT {
             List<String> servers =
                     cluster.redis().servers().stream().map(VedetteNode::address).toList();
             assertTrue(servers.contains(browser.text(".voters a")), "voters are named by their client ports");
+            showsEverySlotRange(cluster);
+            refusesAnExistingMasterAsANewShard(cluster);
             look("cluster-healthy");
             Accessibility.check(browser);
             String replica = cluster.redis().replicas().getFirst().address();
@@ -92,6 +94,40 @@ class ModesBrowserIT {
             browser.awaitText("#shards", failOver(cluster.redis(), "cluster").address());
             browser.awaitText("#failover-cause", "unreachable");
             browser.noComplaints();
+        }
+    }
+
+    private void showsEverySlotRange(WatchedDeployment cluster) {
+        VedetteNode owner = cluster.redis().masterOf(""); // Slot 0.
+        VedetteNode other = cluster.redis().masters().stream()
+                .filter(node -> !node.equals(owner))
+                .findFirst()
+                .orElseThrow();
+        try (Jedis source = WatchedDeployment.connect(owner);
+                Jedis target = WatchedDeployment.connect(other)) {
+            for (int slot : List.of(1, 3, 5)) {
+                moveSlot(slot, source, target, () -> {});
+            }
+        }
+        browser.awaitText("#shards", "0, 2, 4, 6–");
+        awaitHealthy();
+    }
+
+    private static void moveSlot(int slot, Jedis source, Jedis target, Runnable whileMigrating) {
+        target.clusterSetSlotImporting(slot, source.clusterMyId());
+        source.clusterSetSlotMigrating(slot, target.clusterMyId());
+        whileMigrating.run();
+        target.clusterSetSlotNode(slot, target.clusterMyId());
+        source.clusterSetSlotNode(slot, target.clusterMyId());
+    }
+
+    private static void refusesAnExistingMasterAsANewShard(WatchedDeployment cluster) throws Exception {
+        String master = cluster.redis().master().address();
+        for (String step : List.of("plan", "run")) {
+            assertTrue(cluster.console()
+                    .expect(409, "cluster/add-shard/" + step, master, "addresses", master)
+                    .getString("error")
+                    .contains("already a master"));
         }
     }
 
@@ -158,11 +194,6 @@ class ModesBrowserIT {
                 node,
                 "addresses",
                 cluster.redis().replicas().getFirst().address());
-        for (String step : List.of("plan", "run")) {
-            assertTrue(console.expect(409, "cluster/add-shard/" + step, node, "addresses", node)
-                    .getString("error")
-                    .contains("already a master"));
-        }
         assertTrue(console.expect(200, "cluster/remove-shard/run", node, "shard", node, "agreed", "another plan")
                 .getBoolean("changed"));
         assertEquals(new JsonObject(), console.expect(200, "cluster/job", node));
@@ -180,7 +211,7 @@ class ModesBrowserIT {
                 .map(VedetteNode::address)
                 .collect(Collectors.joining(" "));
         browser.click("[data-operation=remove-shard]");
-        browser.click("#shard-choice [value='" + leaving.address() + "']");
+        browser.choose("#shard-choice", leaving.address());
         browser.click("#plan-show");
         browser.awaitText(
                 "#transfers", leaving.address() + " " + masters.getLast().address());
@@ -235,11 +266,11 @@ class ModesBrowserIT {
                     .limit(3)
                     .forEach(key -> {
                         int slot = (int) source.clusterKeySlot(key);
-                        target.clusterSetSlotImporting(slot, source.clusterMyId());
-                        source.clusterSetSlotMigrating(slot, target.clusterMyId());
-                        shell("GET " + key, other.address() + " for slot " + slot + "\n(nil)");
-                        target.clusterSetSlotNode(slot, target.clusterMyId());
-                        source.clusterSetSlotNode(slot, target.clusterMyId());
+                        moveSlot(
+                                slot,
+                                source,
+                                target,
+                                () -> shell("GET " + key, other.address() + " for slot " + slot + "\n(nil)"));
                         browser.awaitEqual(
                                 "the owner", other, () -> cluster.redis().masterOf(key));
                     });

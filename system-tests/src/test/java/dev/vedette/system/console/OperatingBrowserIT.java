@@ -523,14 +523,14 @@ class OperatingBrowserIT {
                 "0");
         browser.go("keys/" + id(master) + "?from=" + id(master));
         browser.type("#match", "tmp:*:old", Keys.ENTER);
-        browser.click("#type option[value=set]");
+        browser.choose("#type", "set");
         browser.awaitEqual(
                 "the keys",
                 List.of("tmp:set:old"),
                 () -> browser.all("#key-rows a").stream()
                         .map(WebElement::getText)
                         .toList());
-        browser.click("#type option[value=string]");
+        browser.choose("#type", "string");
         browser.awaitText("#key-rows .key-type", "STRING");
         assertEquals(
                 701, download("#key-list [data-export=csv]", "keys.csv").lines().count());

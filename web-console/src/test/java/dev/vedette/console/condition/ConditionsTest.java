@@ -419,6 +419,9 @@ class ConditionsTest {
         assertEquals(
                 "127.0.0.1:6380 is 6 s (3.5 MiB) behind. These writes would be lost if it were promoted.",
                 conditions().getFirst().detail().text());
+
+        state.paused("127.0.0.1:6380", 60_000, nowMillis);
+        assertEquals(List.of("replica-paused"), codes());
     }
 
     @Test
@@ -477,6 +480,9 @@ class ConditionsTest {
         assertEquals(
                 "127.0.0.1:6379 replied: NOAUTH Authentication required.",
                 conditions().getFirst().detail().text());
+
+        state.unreachable(MASTER, NodeView.UNTRUSTED, nowMillis);
+        assertEquals(List.of("login-untrusted"), codes());
     }
 
     @Test

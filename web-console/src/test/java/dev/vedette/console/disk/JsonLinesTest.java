@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,14 +19,14 @@ class JsonLinesTest {
     @TempDir
     Path home;
 
-    /** The audit log's appends. A failed one must leave no entry, because its command does not run. */
+    /** The audit log's appends. If the removal of a failed one fails too, the retry repeats the entry. */
     @Test
     void aSyncedAppendSurvivesEveryDiskFault() throws IOException {
         StoredFileContract.check(
                 home,
                 (directory, version) ->
                         new JsonLines(directory.resolve("audit")).append(JsonObject.of("number", version), true),
-                directory -> read(directory.resolve("audit")));
+                directory -> Set.copyOf(read(directory.resolve("audit"))));
     }
 
     /** As a crash tears it. */
