@@ -35,27 +35,33 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <!-- The browser's libraries are bundled, so that the page works offline. They come from npm, because their WebJars lag. -->
-      <resource>
-        <directory>${project.build.directory}/npm/node_modules</directory><targetPath>vedette-console/lib</targetPath>
-        <includes>
-          <include>preact/dist/preact.mjs</include>
-          <include>preact/hooks/dist/hooks.mjs</include>
-          <include>chart.js/dist/chart.umd.min.js</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
+      <!-- The browser's libraries are bundled, so that the page works offline. They come from npm, because their WebJars lag.
+           The phases are late because exec resolves the test dependencies, which 'mvn compile' has not built. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <id>npm-project</id><phase>initialize</phase><goals><goal>copy-resources</goal></goals>
+            <id>npm-project</id><phase>process-classes</phase><goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/npm</outputDirectory>
               <resources><resource><directory>src/main/npm</directory><includes><include>*.json</include></includes></resource></resources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>npm-libraries</id><phase>process-test-resources</phase><goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/vedette-console/lib</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.build.directory}/npm/node_modules</directory>
+                  <includes>
+                    <include>preact/dist/preact.mjs</include>
+                    <include>preact/hooks/dist/hooks.mjs</include>
+                    <include>chart.js/dist/chart.umd.min.js</include>
+                  </includes>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>
@@ -64,7 +70,7 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>npm-install</id><phase>generate-resources</phase><goals><goal>exec</goal></goals>
+            <id>npm-install</id><phase>generate-test-resources</phase><goals><goal>exec</goal></goals>
             <configuration>
               <skip>${maven.resources.skip}</skip>
               <executable>npm</executable>
