@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.args.ClientPauseMode;
 
@@ -105,20 +106,11 @@ class ModesBrowserIT {
                 .orElseThrow();
         try (Jedis source = WatchedDeployment.connect(owner);
                 Jedis target = WatchedDeployment.connect(other)) {
-            for (int slot : List.of(1, 3, 5)) {
-                moveSlot(slot, source, target, () -> {});
-            }
+            String arguments = "MIGRATESLOTS SLOTSRANGE 1 1 3 3 5 5 NODE " + target.clusterMyId();
+            source.sendCommand(Protocol.Command.CLUSTER, arguments.split(" "));
         }
         browser.awaitText("#shards", "0, 2, 4, 6–");
         awaitHealthy();
-    }
-
-    private static void moveSlot(int slot, Jedis source, Jedis target, Runnable whileMigrating) {
-        target.clusterSetSlotImporting(slot, source.clusterMyId());
-        source.clusterSetSlotMigrating(slot, target.clusterMyId());
-        whileMigrating.run();
-        target.clusterSetSlotNode(slot, target.clusterMyId());
-        source.clusterSetSlotNode(slot, target.clusterMyId());
     }
 
     private static void refusesAnExistingMasterAsANewShard(WatchedDeployment cluster) throws Exception {
@@ -266,11 +258,11 @@ class ModesBrowserIT {
                     .limit(3)
                     .forEach(key -> {
                         int slot = (int) source.clusterKeySlot(key);
-                        moveSlot(
-                                slot,
-                                source,
-                                target,
-                                () -> shell("GET " + key, other.address() + " for slot " + slot + "\n(nil)"));
+                        target.clusterSetSlotImporting(slot, source.clusterMyId());
+                        source.clusterSetSlotMigrating(slot, target.clusterMyId());
+                        shell("GET " + key, other.address() + " for slot " + slot + "\n(nil)");
+                        target.clusterSetSlotNode(slot, target.clusterMyId());
+                        source.clusterSetSlotNode(slot, target.clusterMyId());
                         browser.awaitEqual(
                                 "the owner", other, () -> cluster.redis().masterOf(key));
                     });
