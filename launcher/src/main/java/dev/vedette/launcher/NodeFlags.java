@@ -87,7 +87,8 @@ final class NodeFlags {
             names = "--down-after-milliseconds",
             paramLabel = "MS",
             description =
-                    "How long a master may be unresponsive before a failover. Default: the last value, at first 5000")
+                    "How long a master may be unresponsive before a failover. Default: the last value, at first 5000. Without"
+                            + " this flag, a master whose process has ended is replaced at once.")
     @Nullable
     Long downAfterMillis;
 

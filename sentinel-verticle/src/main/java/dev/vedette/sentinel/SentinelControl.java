@@ -46,9 +46,13 @@ public final class SentinelControl {
         return QuorumGroups.mapFile(voterDirectory(directory, port), name);
     }
 
-    /** Subscribes a node to its group. Call it on the sentinel's event loop, once the sentinel monitors the master. */
-    public GroupMap subscribe(String name, GroupMap.Subscriber node) {
-        return quorum.subscribe(Objects.requireNonNull(runtime.state().masters().get(name), name), node);
+    /**
+     * Subscribes a node to its group. Call it on the sentinel's event loop, once the sentinel monitors the master.
+     *
+     * @param defaultMs the value of {@code down-after-milliseconds} that no operator has chosen, or -1
+     */
+    public GroupMap subscribe(String name, GroupMap.Subscriber node, long defaultMs) {
+        return quorum.subscribe(Objects.requireNonNull(runtime.state().masters().get(name), name), node, defaultMs);
     }
 
     /** Returns whether the master's group needs this sentinel as a voter, and has not added it yet. */

@@ -232,8 +232,9 @@ public final class GroupNode {
         SentinelAssembly sentinel = startSentinel(host);
         SentinelControl control = sentinel.control();
         parts.attach(control);
-        GroupMap map = onLoop(
-                () -> Future.succeededFuture(follower.follow(node -> control.subscribe(options.masterName(), node))));
+        long defaultMillis = options.downAfterMillis() == null ? SentinelFile.DOWN_AFTER_MILLIS : -1;
+        GroupMap map = onLoop(() -> Future.succeededFuture(
+                follower.follow(node -> control.subscribe(options.masterName(), node, defaultMillis))));
         stopServer = _ -> plannedStop(control).run(null);
         member.onSuccess(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
                 .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the Hazelcast cluster", failure));

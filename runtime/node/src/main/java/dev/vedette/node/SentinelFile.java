@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Generates the sentinel.conf of a node. All methods block, and the sentinel must be stopped. */
 final class SentinelFile {
 
-    private static final long DOWN_AFTER_MILLIS = 5000;
+    static final long DOWN_AFTER_MILLIS = 5000;
     private static final long FAILOVER_TIMEOUT_MILLIS = 30_000;
 
     /** The server's directives that its sentinel shares. */

@@ -184,9 +184,10 @@ public final class QuorumGroups {
                                 || address.equals(group.views.locate(server))));
     }
 
-    /** See {@link GroupMode#subscribe}. */
-    public GroupMap subscribe(Master master, GroupMap.Subscriber node) {
+    /** See {@link GroupMode#subscribe}. While {@code down-after-milliseconds} is {@code defaultMs}, a master that has exited is replaced at once. */
+    public GroupMap subscribe(Master master, GroupMap.Subscriber node, long defaultMs) {
         QuorumGroup group = groupOf(master);
+        group.views.patienceMs = defaultMs;
         GroupMap map = group.mode.subscribe(node);
         group.views.publish();
         return map;

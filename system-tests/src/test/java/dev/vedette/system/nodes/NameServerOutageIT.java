@@ -59,6 +59,7 @@ class NameServerOutageIT {
 
             for (int node : group.members()) {
                 String log = group.stop(node, "KILL").out();
+                assertTrue(log.contains("has exited: its port refuses connections"), log);
                 assertFalse(log.matches("(?s).*(Failed to resolve|does not resolve|UnknownHostException).*"), log);
             }
         }

@@ -119,6 +119,7 @@ public final class NodeLinks {
         private @Nullable Throwable pollFailure;
         private @Nullable String refusal;
         private long repliedMs;
+        private boolean hasReplied;
         private boolean putting;
         private boolean closed;
 
@@ -139,6 +140,11 @@ public final class NodeLinks {
         /** Returns true if no process listens at the address. */
         public boolean isPortClosed() {
             return pollFailure instanceof Transport.PortClosed;
+        }
+
+        /** Returns true if a process has replied at the address, and none listens there now. */
+        public boolean hasExited() {
+            return hasReplied && isPortClosed();
         }
 
         /** Returns why the node accepts no poll or no map, or null. */
@@ -185,6 +191,7 @@ public final class NodeLinks {
                 last = fresh;
             }
             repliedMs = platform.nowMs();
+            hasReplied = true;
             if (order > 0) {
                 controller.schedule();
             }
