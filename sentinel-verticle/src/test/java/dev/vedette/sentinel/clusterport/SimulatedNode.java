@@ -81,7 +81,7 @@ final class SimulatedNode implements ClusterNode {
 
     /** Returns an object that gives these results by method name, runs callbacks at once, and does nothing else. */
     private static <T> T stub(Class<T> type, Map<String, Object> results) {
-        Map<Class<?>, Object> zeros = Map.of(boolean.class, false, long.class, 0L);
+        Map<Class<?>, Object> zeros = Map.of(boolean.class, false, long.class, 0L, String.class, "");
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     Object last = arguments == null ? null : arguments[arguments.length - 1];
