@@ -180,10 +180,14 @@ final class FailoverReadiness {
     }
 
     private Stream<Map<String, String>> lines(NodeView sentinel, String prefix) {
+        return allLines(sentinel, prefix).filter(line -> group.name().equals(line.get("name")));
+    }
+
+    /** Returns the sentinel's numbered lines with this prefix, for all of its groups. */
+    static Stream<Map<String, String>> allLines(NodeView sentinel, String prefix) {
         return sentinel.info().sections().getOrDefault("Sentinel", Map.of()).entrySet().stream()
                 .filter(field -> field.getKey().matches(prefix + "\\d+"))
-                .map(field -> InfoFields.parts(field.getValue()))
-                .filter(line -> group.name().equals(line.get("name")));
+                .map(field -> InfoFields.parts(field.getValue()));
     }
 
     private boolean isQuorumMode() {
@@ -198,7 +202,7 @@ final class FailoverReadiness {
         return sentinel.isKnownAlive()
                 && monitors
                 && sentinel.info().number("sentinel_tilt", 0) == 0
-                && !sentinel.info().text("sentinel_last_save_status").equals("err");
+                && !ServerRules.cannotSave(sentinel);
     }
 
     private Optional<Obstacle> lackOfReplicas() {

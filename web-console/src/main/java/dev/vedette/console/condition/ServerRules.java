@@ -7,6 +7,7 @@ import dev.vedette.console.observe.NodeView;
 import dev.vedette.info.InfoFields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -57,11 +58,17 @@ public final class ServerRules {
 
     public static boolean cannotSave(NodeView node) {
         return Stream.of(
-                        "rdb_last_bgsave_status",
-                        "aof_last_write_status",
-                        "aof_last_bgrewrite_status",
-                        "sentinel_last_save_status")
-                .anyMatch(field -> node.info().text(field).equals("err"));
+                                "rdb_last_bgsave_status",
+                                "aof_last_write_status",
+                                "aof_last_bgrewrite_status",
+                                "sentinel_last_save_status")
+                        .anyMatch(field -> node.info().text(field).equals("err"))
+                || FailoverReadiness.allLines(node, "quorum").anyMatch(ServerRules::hasDiskError);
+    }
+
+    /** Before a voter has a map, its state is also {@code error} if the master refuses it. */
+    private static boolean hasDiskError(Map<String, String> voter) {
+        return "error".equals(voter.get("state")) && !"0".equals(voter.get("map_version"));
     }
 
     private void replication(NodeView node) {

@@ -123,6 +123,21 @@ class DeploymentStateTest {
     }
 
     @Test
+    void aVoterThatCannotUseItsFilesCannotSave() {
+        family();
+        for (int mapVersion : List.of(0, 7)) {
+            String info = "# Sentinel\r\nquorum0:name=mymaster,state=error,map_version=" + mapVersion + "\r\n";
+            state.reported(
+                    new NodeStatus("127.0.0.1:26379", NodeStatus.SENTINEL, nowMillis, info),
+                    NodeView.Via.BUS,
+                    nowMillis);
+            assertEquals(
+                    mapVersion == 0 ? "Healthy" : "A node cannot save",
+                    headline().title().text());
+        }
+    }
+
+    @Test
     void showsNodesThatOnlyOthersName() {
         server(
                 "127.0.0.1:6379",
