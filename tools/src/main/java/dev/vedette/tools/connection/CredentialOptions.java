@@ -34,7 +34,7 @@ public final class CredentialOptions {
     @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password.")
     private @Nullable Path passwordFile;
 
-    @Option(names = "--tls", description = "Connect over TLS. The host name is verified only without --cacert.")
+    @Option(names = "--tls", description = "Connect over TLS, and check that the certificate names the host.")
     boolean tls;
 
     @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: the system's")
