@@ -78,6 +78,7 @@ class ModuleTypesIT {
     void reset() throws IOException {
         succeed(client, "CONFIG", "SET", "maxmemory", "0", "maxmemory-policy", "noeviction");
         succeed(client, "FLUSHALL");
+        succeed(client, "ACL", "DELUSER", "user");
     }
 
     private static long number(String... command) throws IOException {
