@@ -16,8 +16,8 @@ record ShutdownHandover(
 
     private static final int LIMIT_MILLIS = PlannedStop.LIMIT_MILLIS;
 
-    /** A sentinel takes this long to notice a replica that has just returned. */
-    private static final long REFUSAL_MILLIS = 1000;
+    /** A replica that has just returned, or whose group has just been founded, takes this long to become promotable. */
+    private static final long REFUSAL_MILLIS = 2500;
 
     private static final long POLL_MILLIS = 50;
 

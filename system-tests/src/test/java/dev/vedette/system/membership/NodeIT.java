@@ -70,6 +70,7 @@ class NodeIT {
                 () -> fetch("127.0.0.1:" + metricsPort + "/metrics"),
                 metrics -> metrics.contains("vedette_forward"));
 
+        second.awaitOutput("The Raft leader in term");
         second.signal("TERM");
         assertEquals(0, second.awaitExit());
         assertTrue(second.out().contains("FAILOVER requested to " + host(1)), second.out());
