@@ -29,6 +29,7 @@ import dev.vedette.server.MonitoringPort;
 import dev.vedette.server.PidFile;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.topology.Group;
 import dev.vedette.training.jit.WarmUpSwitch;
@@ -357,7 +358,8 @@ public final class GroupNode {
         configure(directives);
         config.group().join(group.id());
         config.assign(Group.WRITE_QUORUM, serve.writeQuorum().toString());
-        config.setMaster(serve.master() == null ? null : HostPort.parse(serve.master()));
+        HostPort master = serve.master() == null ? null : HostPort.parse(serve.master());
+        config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
         durability.ignored(config).forEach(line -> log.log(Level.WARNING, line));
         log.log(Level.WARNING, Durability.guarantee(config));
         try {

@@ -5,7 +5,6 @@ import dev.vedette.config.Directive;
 import dev.vedette.config.Directive.Trait;
 import dev.vedette.config.Directives;
 import dev.vedette.config.ParsedValue;
-import dev.vedette.net.HostPort;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
@@ -243,10 +242,9 @@ public final class ServerConfig {
     }
 
     /** Returns the {@code replicaof} address, or null if this node is a master. */
-    @ApiStatus.Internal
-    public @Nullable HostPort master() {
+    public @Nullable MasterAddress master() {
         CompoundSyntax.ReplicaOf.Master master = (CompoundSyntax.ReplicaOf.Master) value("replicaof");
-        return master.host() == null ? null : new HostPort(master.host(), master.port());
+        return master.host() == null ? null : new MasterAddress(master.host(), master.port());
     }
 
     /**
@@ -557,8 +555,7 @@ public final class ServerConfig {
     }
 
     /** Records the master set by REPLICAOF, or null for none, so that CONFIG REWRITE persists it. */
-    @ApiStatus.Internal
-    public void setMaster(@Nullable HostPort master) {
+    public void setMaster(@Nullable MasterAddress master) {
         values.put(
                 directive("replicaof"),
                 master == null

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.file.LocalDisk;
 import dev.vedette.file.PrivateFiles;
-import dev.vedette.net.HostPort;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.Words;
 import dev.vedette.testkit.filesystem.StoredFileContract;
@@ -54,7 +53,7 @@ class ConfigRewriterTest {
         String text = ConfigRewriter.rewritten(old, config, NO_USERS, false);
         assertTrue(text.startsWith("\nsave 9 9\n\nport 1\n"), text);
         assertFalse(text.contains("replicaof"));
-        config.setMaster(new HostPort("10.0.0.1", 6380));
+        config.setMaster(new MasterAddress("10.0.0.1", 6380));
         assertTrue(ConfigRewriter.rewritten(text, config, NO_USERS, false).contains("\nreplicaof 10.0.0.1 6380\n"));
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.config.Directives;
-import dev.vedette.net.HostPort;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import java.io.IOException;
@@ -108,7 +107,7 @@ class ServerConfigTest {
         assertEquals(7, config.getInt("replica-priority"));
         assertEquals("a bA\n", config.getString("requirepass"));
         assertEquals("it's", config.getString("masterauth"));
-        assertEquals(new HostPort("127.0.0.1", 7000), config.master());
+        assertEquals(new MasterAddress("127.0.0.1", 7000), config.master());
         assertEquals("700", config.show("unixsocketperm"));
         assertEquals("5%", config.show("maxmemory-clients"));
         assertEquals("yes", config.show("oom-score-adj"));

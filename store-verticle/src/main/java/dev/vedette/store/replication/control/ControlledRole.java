@@ -5,6 +5,7 @@ import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.replication.role.Applications;
 import dev.vedette.store.replication.role.HandoverPause;
 import dev.vedette.store.replication.role.Roles;
@@ -40,7 +41,7 @@ record ControlledRole(
 
     @Override
     public void configure(@Nullable HostPort master) {
-        instance.config.setMaster(master);
+        instance.config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
     }
 
     @Override

@@ -5,8 +5,8 @@ import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
@@ -140,7 +140,7 @@ public final class Roles {
         replication().setStartedEmpty(dataset.keyspace.size() == 0);
         emptyMaster.started();
         outbox.sendIdentity(replication().isStreamKept(), false);
-        HostPort master = instance.config.master();
+        MasterAddress master = instance.config.master();
         if (master != null) {
             turnTo(master.host(), master.port());
             onRole.accept(true);
@@ -229,7 +229,7 @@ public final class Roles {
         dataset.changes.setReplica(true);
         pauseGuard.end();
         dataset.ackRequests.forget();
-        instance.config.setMaster(new HostPort(host, port));
+        instance.config.setMaster(new MasterAddress(host, port));
         cancelLoad.run();
         feed.reset();
         feed.linked(false);
