@@ -257,7 +257,8 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
+        <!-- Later versions refuse Maven 3.8 with a message that asks for 3.9. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.3</version>
         <inherited>false</inherited>
         <executions>
           <execution>
