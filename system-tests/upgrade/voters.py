@@ -20,7 +20,7 @@ from fixture.writer import Writer
 
 from .steps import DIRECTIVES, reinstall, run, wait_until
 
-LATEST_FEATURE_LEVEL = "2"
+LATEST_FEATURE_LEVEL = "3"
 
 
 class Scenario(ABC):
