@@ -25,7 +25,11 @@ public final class SystemCall {
 
     /** Looks up the function. Creating the first instance is slow. */
     public SystemCall(String name) {
-        function = Linker.nativeLinker().defaultLookup().findOrThrow(name);
+        this(Linker.nativeLinker().defaultLookup().findOrThrow(name));
+    }
+
+    SystemCall(MemorySegment function) {
+        this.function = function;
     }
 
     /** Calls a function that returns an {@code int}, and returns whether the result was 0. */

@@ -121,7 +121,7 @@ final class CommandAdmission {
             refusal = "ERR Command not allowed inside a transaction";
         } else if (fromMaster) {
             checks.evictForMaster();
-            refusal = checks.heapRefusal(session, anyFlags);
+            refusal = checks.heapRefusal(session, anyFlags, command.isQueuedBy(session));
         } else {
             refusal = accessControl.refusal(session, command, args, false);
             if (refusal == null && routing != null) {

@@ -23,6 +23,9 @@ public final class CommandChecks {
     /** The text of {@link #heapRefusal}, after its code. */
     public static final String HEAP_FULL = "the Java heap is full (jvm_heap_max)";
 
+    private static final String TORN =
+            "MASTERDOWN This replica has applied only a part of a transaction. It serves no data until a full sync.";
+
     private final Instance instance;
     private final Dataset dataset;
     private final Tracking tracking;
@@ -114,6 +117,9 @@ public final class CommandChecks {
         if (isStale() && !CommandFlag.STALE.isIn(commonFlags)) {
             return Errors.MASTERDOWN;
         }
+        if (isTorn() && (dependsOnData(anyFlags) || CommandFlag.RUNS_SCRIPTS.isIn(anyFlags))) {
+            return TORN;
+        }
         if (dataset.persistence.load.isBlocking() && !CommandFlag.LOADING.isIn(commonFlags)) {
             return Errors.LOADING;
         }
@@ -172,11 +178,13 @@ public final class CommandChecks {
     /**
      * Returns the error for a command that would overflow the heap, or null. This is the only memory check for the commands of a master
      * or the AOF, and within a running script or transaction.
+     *
+     * @param queued whether the command is about to be queued, which takes memory even for a deletion
      */
-    public @Nullable String heapRefusal(Session session, long flags) {
+    public @Nullable String heapRefusal(Session session, long flags, boolean queued) {
         boolean fromMaster = session.kind() == Session.Kind.MASTER;
         boolean grows = CommandFlag.DENYOOM.isIn(flags) || (fromMaster && CommandFlag.RUNS_SCRIPTS.isIn(flags));
-        return grows && headroom.isHeapExhausted(fromMaster) ? "OOM " + HEAP_FULL : null;
+        return (grows || queued) && headroom.isHeapExhausted(fromMaster) ? "OOM " + HEAP_FULL : null;
     }
 
     /** Returns whether memory was exhausted when the current command arrived. */
@@ -221,6 +229,9 @@ public final class CommandChecks {
         if (!dataset.replication.isReplica()) {
             return writeRefusal();
         }
+        if (isTorn()) {
+            return "The replica has applied only a part of a transaction, and needs a full sync.";
+        }
         if (!dataset.replication.isSettled()) {
             return "The replica waits for the first synchronization with its master.";
         }
@@ -245,6 +256,10 @@ public final class CommandChecks {
         return dataset.replication.isReplica()
                 && !dataset.replication.isLinkUp()
                 && !instance.settings().replicaServeStaleData;
+    }
+
+    private boolean isTorn() {
+        return dataset.replication.isTorn() && dataset.replication.isReplica();
     }
 
     private boolean lacksReplicas() {

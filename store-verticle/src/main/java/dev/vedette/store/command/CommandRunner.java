@@ -130,7 +130,7 @@ public final class CommandRunner {
         String refusal =
                 session.kind() == Session.Kind.MASTER ? null : accessControl.refusal(session, command, args, true);
         if (refusal == null) {
-            refusal = checks.heapRefusal(session, command.flagBits());
+            refusal = checks.heapRefusal(session, command.flagBits(), false);
         }
         if (refusal != null) {
             recorder.replyError(session, refusal);

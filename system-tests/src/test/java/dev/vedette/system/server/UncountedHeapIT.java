@@ -77,7 +77,8 @@ class UncountedHeapIT {
             assertEquals("OK", TestClient.text(port, "SAVE"));
 
             replica.awaitOutput("Replication is stopped, because the Java heap is full");
-            assertEquals("1", TestClient.text(small, "GET", "first"));
+            assertEquals(
+                    "1", TestClient.text(small, "DBSIZE"), "the script's commands did not even fit into the queue");
             assertEquals("0", TestClient.info(small, "replication").get("slave_priority"));
         }
         for (String appendOnly : List.of("yes", "no")) {

@@ -304,10 +304,11 @@ public abstract class CommandFeed implements SessionTransport {
 
     @Override
     public final void checkReply(Args args) {
-        if (session().replies().errors() != judgedErrors) {
+        // The rest of a transaction may fail too. Logging each failure would take memory, which may be the cause.
+        if (fatal == null && session().replies().errors() != judgedErrors) {
             judgedErrors = session().replies().errors();
             FailedCommand failure = FailedCommand.of(args, session().replies().lastError());
-            if (!tolerates(failure) && fatal == null) {
+            if (!tolerates(failure)) {
                 fatal = failure;
             }
         }

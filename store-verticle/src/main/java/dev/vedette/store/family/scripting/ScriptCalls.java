@@ -132,7 +132,7 @@ final class ScriptCalls {
             return null;
         }
         // After its first write, only a full heap stops a script, because it is then no longer atomic.
-        String heapFull = dispatcher.checks().heapRefusal(run.caller, command.flagBits());
+        String heapFull = dispatcher.checks().heapRefusal(run.caller, command.flagBits(), false);
         if (heapFull != null || run.wrote) {
             return heapFull;
         }

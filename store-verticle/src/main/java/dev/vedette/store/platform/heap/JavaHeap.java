@@ -1,11 +1,16 @@
 package dev.vedette.store.platform.heap;
 
-import java.lang.management.ManagementFactory;
-import javax.management.JMException;
-import javax.management.ObjectName;
+import dev.vedette.machine.FullGc;
+import dev.vedette.machine.NativeAccess;
 
 /** The usage of the Java heap, and the collections that reveal its live part. They pause the whole process. Tests override the methods. */
 public class JavaHeap {
+
+    static {
+        if (NativeAccess.ENABLED) {
+            var _ = Forced.COLLECTION;
+        }
+    }
 
     /** Returns the used heap, including garbage. */
     public long usedBytes() {
@@ -23,21 +28,20 @@ public class JavaHeap {
             System.gc();
         }
         if (usedBytes() > targetBytes) {
-            collectForHistogram();
+            Forced.COLLECTION.run();
         }
     }
 
-    /** JVM options can disable {@link System#gc}, or make it concurrent and incomplete. The full GC before a class histogram always runs. */
-    private static void collectForHistogram() {
-        try {
-            ManagementFactory.getPlatformMBeanServer()
-                    .invoke(
-                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                            "gcClassHistogram",
-                            new Object[] {new String[0]},
-                            new String[] {String[].class.getName()});
-        } catch (JMException withoutJdkManagement) {
-            HeapCompaction.run();
+    /** Is initialized at startup, while the heap is empty. Without native access that would print a warning, so it waits for its first use. */
+    private static final class Forced {
+        static final Runnable COLLECTION = link();
+
+        private static Runnable link() {
+            try {
+                return new FullGc()::run;
+            } catch (RuntimeException unavailable) {
+                return HeapCompaction::run;
+            }
         }
     }
 }

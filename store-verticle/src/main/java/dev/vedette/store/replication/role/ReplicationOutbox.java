@@ -118,12 +118,13 @@ public final class ReplicationOutbox {
     }
 
     /**
-     * Gives up the master's history because one of its commands could not be applied, and requests a full sync. Part of a
-     * transaction may have been applied, so the data no longer matches any offset.
+     * Gives up the master's history because one of its commands could not be applied, and requests a full sync.
+     *
+     * @param partlyApplied whether the command or its transaction has changed data, which then matches no offset
      */
-    public void rejectMasterStream(String command) {
+    public void rejectMasterStream(String command, boolean partlyApplied) {
         sendPersistedChanges();
-        replication.reject(command, changes.offset());
+        replication.reject(command, changes.offset(), partlyApplied);
         tell(new ToReplication.StreamRejected(replication.term(), replication.stoppedReason() == null));
         sendIdentity(false, true);
         onRejected.run();

@@ -243,7 +243,8 @@ public final class Roles {
             instance.log.log(
                     Level.WARNING,
                     "Promoting an outdated replica: it lacks its master's writes since the "
-                            + replication().rejectedCommand() + " that it could not apply.");
+                            + replication().rejectedCommand() + " that it could not apply."
+                            + (replication().isTorn() ? " Its data may hold a part of that transaction." : ""));
         }
         outbox.sendPersistedChanges();
         replication().lead(instance.clock.nowMillis());

@@ -50,6 +50,9 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     /** Set after a protocol error, so that the rest of that stream is ignored. */
     private boolean ignoring;
 
+    /** The count of changes before the running command or transaction. */
+    private long dirtyBefore;
+
     /** @param exit terminates the server, for {@code propagation-error-behavior panic} */
     public MasterConnection(
             Instance instance,
@@ -97,6 +100,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
 
     @Override
     public void resume() {
+        dirtyBefore = dataset.persistence.dirty();
         if (run()) {
             dataset.replication.receivedUpTo(dataset.changes.offset() + waitingBytes());
         }
@@ -115,11 +119,13 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     @Override
     protected void ran(byte[] bytes, int from, int to) {
         dataset.changes.append(bytes, from, to - from);
+        dirtyBefore = dataset.persistence.dirty();
     }
 
     @Override
     protected void ranLong(ByteQueue bytes, long count) {
         dataset.changes.append(bytes);
+        dirtyBefore = dataset.persistence.dirty();
     }
 
     @Override
@@ -158,6 +164,10 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         log("This replica could not apply its master's stream at offset "
                 + dataset.changes.offset()
                 + ". It stops acknowledging and cannot be promoted until a full sync succeeds.");
+        boolean partlyApplied = dataset.persistence.dirty() != dirtyBefore;
+        if (partlyApplied) {
+            log("A part of a transaction has been applied, so reads are refused until then.");
+        }
         if (failure.isHeapFull()) {
             // A full sync would drop this copy for one that does not fit either.
             dataset.replication.stop(failure.cause());
@@ -170,7 +180,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
                     + ". This replica's data is outdated. Stop using that command on the master, then run REPLICAOF "
                     + dataset.replication.masterHost() + " " + dataset.replication.masterPort() + " here.");
         }
-        outbox.rejectMasterStream(failure.name());
+        outbox.rejectMasterStream(failure.name(), partlyApplied);
     }
 
     /**

@@ -28,6 +28,9 @@ public final class ReplicationState {
     /** Ends the replication ID of a replica that could not apply a command. The data files store the ID, so a restart keeps that fact. */
     private static final String REJECTED_SUFFIX = "dead".repeat(4);
 
+    /** Like {@link #REJECTED_SUFFIX}, if the data may hold a part of that command or its transaction. */
+    private static final String TORN_SUFFIX = "0bad0bad" + REJECTED_SUFFIX;
+
     private String replid = RandomId.next();
     private String replid2 = StreamIdentity.NO_REPLID;
     private long secondOffset = -1;
@@ -49,6 +52,7 @@ public final class ReplicationState {
     private boolean isSettled;
     private String failoverState = "no-failover";
     private @Nullable String rejectedCommand;
+    private boolean torn;
     private @Nullable String stoppedReason;
     private @Nullable String replacedDataFile;
     private @Nullable String replacedDataError;
@@ -89,7 +93,8 @@ public final class ReplicationState {
 
     private String freshId() {
         String id = RandomId.next();
-        return rejectedCommand == null ? id : id.substring(REJECTED_SUFFIX.length()) + REJECTED_SUFFIX;
+        String suffix = torn ? TORN_SUFFIX : REJECTED_SUFFIX;
+        return rejectedCommand == null ? id : id.substring(suffix.length()) + suffix;
     }
 
     /** Switches to a new replication ID at the offset, keeping the old one as {@link #replid2}. Used on promotion. */
@@ -100,9 +105,14 @@ public final class ReplicationState {
         replid = newReplid;
     }
 
-    /** Leaves the master's history at the offset, because one of its commands could not be applied. */
-    public void reject(String command, long offset) {
+    /**
+     * Leaves the master's history at the offset, because one of its commands could not be applied.
+     *
+     * @param partlyApplied whether the command or its transaction has changed data
+     */
+    public void reject(String command, long offset, boolean partlyApplied) {
         rejectedCommand = command;
+        torn |= partlyApplied;
         shift(offset, freshId());
     }
 
@@ -134,6 +144,7 @@ public final class ReplicationState {
         streamBypassed = false;
         replacedDataError = null;
         rejectedCommand = null;
+        torn = false;
     }
 
     /**
@@ -164,6 +175,7 @@ public final class ReplicationState {
         if (rejectedCommand == null && newReplid.endsWith(REJECTED_SUFFIX)) {
             rejectedCommand = "unknown";
         }
+        torn |= newReplid.endsWith(TORN_SUFFIX);
         replid = newReplid;
         replid2 = newReplid2;
         secondOffset = newSecondOffset;
@@ -239,6 +251,7 @@ public final class ReplicationState {
         replacedDataError = null;
         emptied = false;
         rejectedCommand = null;
+        torn = false;
         refusedReplid = "";
     }
 
@@ -337,6 +350,11 @@ public final class ReplicationState {
     /** The master's command that this replica could not apply. Null unless the replica still needs its full sync. */
     public @Nullable String rejectedCommand() {
         return rejectedCommand;
+    }
+
+    /** Whether the data may hold a part of a transaction, which is a state that the master never had. */
+    public boolean isTorn() {
+        return torn;
     }
 
     /** The last file to which this node saved its data before a full sync, or null. */

@@ -64,8 +64,9 @@ final class UncountedHeap {
         bytes = Math.clamp(used - expectedBytes, 0, bytes(dataBytes));
         lowestDataBytes = Math.min(lowestDataBytes, dataBytes);
         long margin = HeapLimit.marginBytes(max);
+        long collectAboveBytes = HeapLimit.usableBytes(max) - margin;
         boolean due = expectedBytes + bytes < liveMax
-                ? max - used < margin && remainsAbove(max - margin - margin / 2)
+                ? used > collectAboveBytes && remainsAbove(collectAboveBytes - margin / 2)
                 : writing && expectedBytes < liveMax && isStale(changes);
         if (due) {
             long live = measureLiveBytes(liveMax, changes);

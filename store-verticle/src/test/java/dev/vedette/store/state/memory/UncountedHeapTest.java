@@ -1,16 +1,23 @@
 package dev.vedette.store.state.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.commands.Errors;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.platform.heap.JavaHeap;
+import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.wire.resp.Reply;
+import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +127,44 @@ class UncountedHeapTest {
         assertTrue(heap.usedBytes() < HEAP_BYTES && heap.usedBytes() > HEAP_BYTES * 15 / 16);
         assertEquals(keys(), replies.stream().filter(OK::equals).count());
         assertEquals(new Reply.Error("OOM the Java heap is full (jvm_heap_max)"), replies.getLast());
+    }
+
+    private void applyAsReplica(String inlineCommands) {
+        assertEquals(OK, client.command("REPLICAOF", "127.0.0.1", "1"));
+        server.store.master.apply(Buffer.buffer(inlineCommands));
+    }
+
+    @Test
+    void aReplicaThatStopsWithinATransactionServesNoData() {
+        applyAsReplica(IntStream.range(0, 6000)
+                .mapToObj(i -> "SET a" + i + " v\r\n")
+                .collect(Collectors.joining("", "SET first 1\r\nMULTI\r\n", "EXEC\r\n")));
+
+        assertTrue(keys() > 1 && heap.usedBytes() < HEAP_BYTES);
+        for (String read : List.of("GET first", "DBSIZE", "SCAN 0", "EVAL_RO return 0")) {
+            Reply reply = Objects.requireNonNull(client.command(read.split(" ")));
+            assertTrue(reply instanceof Reply.Error(String text) && text.startsWith("MASTERDOWN"), read);
+        }
+        assertNotNull(server.dispatcher.checks().notReadyReason());
+
+        ReplicationState restarted = new ReplicationState();
+        restarted.restore(server.store.dataset.replication.replid(), StreamIdentity.NO_REPLID, -1);
+        assertTrue(restarted.isTorn());
+        restarted.adopt("a".repeat(40));
+        assertFalse(restarted.isTorn());
+
+        assertEquals(OK, client.command("REPLICAOF", "NO", "ONE"));
+        assertEquals(Reply.Bulk.of("1"), client.command("GET", "first"));
+    }
+
+    @Test
+    void aReplicaThatCannotQueueATransactionServesTheStateBeforeIt() {
+        assertEquals(1, write("a", 1));
+        otherBytes = HEAP_BYTES * 99 / 100;
+        applyAsReplica("MULTI\r\n" + "DEL a0\r\n".repeat(100) + "EXEC\r\n");
+
+        assertNotNull(server.store.dataset.replication.stoppedReason());
+        assertEquals(Reply.Bulk.of("v"), client.command("GET", "a0"));
     }
 
     @Test
