@@ -25,7 +25,7 @@ BUILDAH_ENV = BUILDAH_ISOLATION=$(or $(BUILDAH_ISOLATION),chroot)
 PHASE = scripts/phase.sh $(1) $(MAKE) --no-print-directory $(1)
 LONG = $(MAVEN_ENV) $(BUILDAH_ENV) scripts/long/runner.py
 UNIT_GROUPS = sim sim-controller sim-migration $(addprefix test-,power-cuts model control-plane resharding drill load interruptions \
-	transfers search large-quorum jobs embedded-soak gradle hosts history redis-suite upgrade packages image kubernetes)
+	transfers search large-quorum jobs embedded-soak gradle hosts history stability redis-suite upgrade packages image kubernetes)
 
 .PHONY: $(UNIT_GROUPS) $(shell sed -n 's/^\([a-z-]*\):.*/\1/p' Makefile)
 
@@ -88,6 +88,10 @@ test-history-round-nodes: HISTORY = --kinds nodes \
 test-history-round-servers test-history-round-nodes:
 	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
 		$(KEEP_BUILD) system-tests/check_history.py --rounds 1 $(HISTORY); fi
+
+test-stability-round:
+	@$(TOOLS) if $(foreach need,namespaces python environments redis,$(NEED) $(need) 'the check for false failovers' &&) true; then \
+		$(KEEP_BUILD) system-tests/check_stability.py --seconds 6 --megabytes 32; fi
 
 test-upgrade-round:
 	@$(TOOLS) if $(NEED) namespaces 'the rolling upgrade' && $(NEED) python 'the rolling upgrade'; then \

@@ -59,8 +59,8 @@ jobs:
           echo "VEDETTE_CGROUP=$PWD" >> "$GITHUB_ENV"
       - run: .ci/run
         if: matrix.shard == 'ci'
-      # Hosted runners have too little memory for large-quorum, and no Redis source for redis-suite.
-      - run: make test-long SHARD=${{ matrix.shard }}/8 SKIP='large-quorum redis-suite' VEDETTE_RUN_ALL=1
+      # Hosted runners have too little memory for large-quorum and the full sync, and no Redis source for redis-suite.
+      - run: make test-long SHARD=${{ matrix.shard }}/8 SKIP='large-quorum stability/full-sync redis-suite' VEDETTE_RUN_ALL=1
         if: matrix.shard != 'ci'
       - name: Keep the reports
         if: failure() || matrix.shard != 'ci'

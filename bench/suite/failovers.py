@@ -102,9 +102,8 @@ class Failover:
         first, _, last, *_ = self.times("+switch-master") + [math.inf] * 3
         detected = min(self.times("+sdown", "master"), default=began)
         resumed = min((write.at for write in writer.acknowledged if write.node is not self.old), default=math.inf)
-        writes = [began, *(write.at for write in writer.acknowledged if write.at > began), writer.stopped_at]
         seconds = {FIRST_WRITE: resumed - began, DETECTION: detected - began, SWITCH: first - detected,
-                   LAST_SENTINEL: last - first, GAP: max(later - earlier for earlier, later in zip(writes, writes[1:]))}
+                   LAST_SENTINEL: last - first, GAP: writer.longest_gap_s(began, writer.stopped_at)}
         lost = len(writer.lost(self.locate())) if first < math.inf else math.inf
         return {**{metric: 1000 * value for metric, value in seconds.items()}, LOST: lost}
 

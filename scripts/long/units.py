@@ -1,4 +1,4 @@
-"""The units of `make test-long`. Each should take at most 15 minutes on two cores.
+"""The units of `make test-long`. Apart from the group `stability`, each should take at most 15 minutes on two cores.
 
 A unit's name is GROUP or GROUP/PART, and its group is also a target of make. Its command runs in a shell, with a new seed in $FIRST_SEED.
 The variables SEED, ARGS, CASES and FROM reach it only through the group's target.
@@ -80,6 +80,10 @@ def programs() -> Iterator[Unit]:
         yield Unit("history/unconfirmed", "system-tests/check_history.py --kinds unconfirmed", "build", "namespaces")
         yield Unit("history/slow-disks", "system-tests/check_history.py --kinds quorum,nodes --rounds 1 --fsync-delay 20",
                    "build", "namespaces")
+    conditions = {"load": "redis", "slow-disk": "", "lossy-network": "", "scripts": "", "full-sync": "large_machine"}
+    for condition, needs in ({"selected": ""} if os.environ.get("ARGS") else conditions).items():
+        arguments = "$ARGS" if condition == "selected" else f"--conditions {condition}"
+        yield Unit(f"stability/{condition}", f"system-tests/check_stability.py {arguments}", "build", f"namespaces environments {needs}")
     for files in "types", "replication", "sentinel":
         yield Unit(f"redis-suite/{files}", f'{PEERS}scripts/long/redis_suite.py "$REDIS_SOURCE" {files}', "build", "tclsh redis_source")
     for mode in "nodes", "sentinel", "quorum", "cluster":
