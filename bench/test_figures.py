@@ -8,11 +8,14 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-from suite import page, production_page, publishing, results
+from suite import page, production_page, publishing, reports, results
 from suite.programs import HOME
 
 PUBLISHED = results.load(HOME / "docs/benchmarks/results.json")
-PRODUCTION = production_page.documents(results.load(HOME / production_page.RESULTS), HOME)
+RUNS = [results.load(file) for file in HOME.glob("docs/benchmarks/*.json") if file.stem in reports.REPORTS]
+REPORTED = {run.plan: reports.documents(run, HOME) for run in RUNS}
+PRODUCTION = REPORTED["production"]
+GENERATED = [document for documents in (publishing.documents(PUBLISHED, HOME), *REPORTED.values()) for document in documents.items()]
 # These commits name versions: Vedette's released build, Redis's test suite, and the JSONPath compliance suite.
 VERSIONS = {"7b429bc5", "f9b7fa0a9", "7be7c1f"}
 COMMIT = re.compile(r"(?<![\w-])(?=\d*[a-f])(?=[a-f]*\d)[0-9a-f]{7,12}(?![\w-])")
@@ -30,12 +33,13 @@ MEASUREMENT = re.compile("|".join([
 
 def written_pages() -> Iterator[tuple[str, str]]:
     """Yields the path and the prose of each page, without generated text and code blocks."""
-    generated = (publishing.documents(PUBLISHED, HOME) | PRODUCTION).keys() - page.BLOCKS.keys()
+    generated = dict(GENERATED).keys() - page.BLOCKS.keys()
     for file in [HOME / "README.md", HOME / "CONTRIBUTING.md", HOME / "bench/README.md", *HOME.glob("docs/**/*.md")]:
         path, text = str(file.relative_to(HOME)), file.read_text(encoding="utf-8")
         if path not in generated:
             text = page.with_block(path, text, "") if path in page.BLOCKS else text
-            text = page.with_block(path, text, "", production_page.BLOCK) if path in PRODUCTION else text
+            for name, documents in REPORTED.items():
+                text = page.with_block(path, text, "", reports.REPORTS[name].block) if path in documents else text
             yield path, " ".join(re.sub(r"(?s)```.*?```", "", text).split())
 
 
@@ -51,7 +55,7 @@ class FiguresTest(unittest.TestCase):
     maxDiff = None
 
     def test_the_published_figures_are_those_of_the_results_file(self) -> None:
-        for path, text in [*publishing.documents(PUBLISHED, HOME).items(), *PRODUCTION.items()]:
+        for path, text in GENERATED:
             with self.subTest(path):
                 self.assertEqual(text, (HOME / path).read_text(encoding="utf-8"), "`bench/run page` generates this text")
 
@@ -63,12 +67,11 @@ class FiguresTest(unittest.TestCase):
             self.assertNotRegex(text, r"\| +1,00\d\b", "A lone WAITAOF measures the period of Valkey's acknowledgements.")
 
     def test_the_published_figures_cite_no_commit_of_vedette(self) -> None:
-        commits = {PUBLISHED.commit[:7], results.load(HOME / production_page.RESULTS).commit[:7]}
-        documents = publishing.documents(PUBLISHED, HOME) | PRODUCTION
-        self.assertEqual([], [path for path, text in documents.items() if path.endswith(".md") and any(found in text for found in commits)])
+        commits = {run.commit[:7] for run in (PUBLISHED, *RUNS)}
+        self.assertEqual([], [path for path, text in GENERATED if path.endswith(".md") and any(found in text for found in commits)])
 
     def test_there_are_no_other_result_pages_or_charts(self) -> None:
-        self.assertEqual({"README.md", "bottlenecks.md", "latest.md", "production.md", *page.chart_specs(PUBLISHED)},
+        self.assertEqual({"README.md", "bottlenecks.md", "latest.md", *(f"{name}.md" for name in REPORTED), *page.chart_specs(PUBLISHED)},
                          {file.name for file in HOME.glob("docs/benchmarks/**/*") if file.suffix in (".md", ".svg")})
 
     def test_written_pages_cite_commits_only_as_versions(self) -> None:

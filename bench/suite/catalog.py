@@ -32,15 +32,18 @@ AOF_PARTS = {"throughput": ["workloads/plain", "workloads/everysec"],
              "rewrite": [tails.REWRITE],
              "load": [persistence.AOF]}
 BEFORE = value("--before", "more_peers", "a built checkout to measure too", lambda home: [f"{home}/bin/vedette-server"])
+PUBLISH_ALONE = switch("--publish", "publishes", "resume, then write its published figures; needs a committed tree")
 
 BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
     Benchmark(QUICK, "Small values, a cold server, failovers and quorum mode; under 10 min. --only selects other cases",
               session.QUICK_CASES, SUITE),
     Benchmark(SUMMARY, "The published cases; needs root; 36 min, and 21 for eviction. --publish also writes every published figure",
               session.PUBLISHED_CASES, SUITE),
-    Benchmark(Plan("production", round_seconds=3), "Three default nodes beside Valkey and etcd; needs etcd, strace and cc; 15 min",
-              options=[switch("--publish", "publishes", "resume, then write its published figures; needs a committed tree")],
+    Benchmark(Plan("outage"), "The write outage when one of three default nodes fails, beside Valkey and etcd; needs etcd; 10 min",
+              options=[PUBLISH_ALONE, value("--down-after", "down_after_ms", "down-after-milliseconds of the peer's sentinels")],
               peers=["valkey9"]),
+    Benchmark(Plan("production", round_seconds=3), "Three default nodes beside Valkey and etcd; needs etcd, strace and cc; 15 min",
+              options=[PUBLISH_ALONE], peers=["valkey9"]),
     Benchmark(Plan("large", dataset_gib=large.DEFAULT_GIB), "3 GiB of large values or in one collection: rate, p99, memory; 25 min",
               options=[value("--gb", "dataset_gib", "GiB of data", positive)]),
     Benchmark(Plan("eviction", eviction_on_peers=True), "Resident memory at maxmemory while value sizes shift, and after deletes; 21 min",

@@ -12,7 +12,7 @@ from typing import Any
 
 from fixture.network import interrupt_on_signals
 
-from . import checkout, options, partitions, production_page, programs, publishing, results, session
+from . import checkout, options, partitions, programs, publishing, reports, results, session
 from .catalog import BENCHMARKS, JAVA_PROGRAMS, Benchmark
 from .plan import SUMMARY, Plan, select
 
@@ -138,8 +138,8 @@ def run_benchmark(name: str, arguments: Sequence[str]) -> None:
     finally:
         if "write" in given:
             session.write_report(measured, OUTPUT / f"{name}.md")
-    if plan.publishes and plan.name == "production":
-        production_page.publish(measured)
+    if plan.publishes and plan.name in reports.REPORTS:
+        reports.publish(measured)
     elif plan.publishes:
         publishing.publish([measured], skipped=given["skip"])
 
@@ -154,8 +154,9 @@ def write_page(arguments: Sequence[str]) -> None:
     except ValueError as problem:
         parser.error(str(problem))
     runs = [results.load(path) for path in given.files]
-    if all(run.plan == "production" for run in runs):
-        production_page.publish(runs[-1])
+    if all(run.plan in reports.REPORTS for run in runs):
+        for run in {run.plan: run for run in runs}.values():
+            reports.publish(run)
     else:
         publishing.publish(runs, skipped=skipped)
 

@@ -18,6 +18,7 @@ NOT_MEASURED = "Not measured in this run."
 LEGEND = ("A cell is the median of its rounds, with their range; a cell without a range is one run. Overlapping ranges are a tie, and so"
           f" are single runs within {SINGLE_RUN_NOISE * 100:.0f} %. Throughput is that of a warm JVM, except in the cold row;"
           " with large datasets, loading them is the only warm-up.")
+RANGE_LEGEND = "A cell is the median of its rounds, with their range. A ratio is Vedette's median divided by the peer's."
 HEADLINE = [
     ("SET, requests/s", "commands/set/p1", RATE),
     ("SET in pipelines of 16, requests/s", "commands/set/p16", RATE),

@@ -27,7 +27,7 @@ MEDIAN, IDLE_CPU = "median, ms", "% of a core per host"
 DELAY_MS, PAUSE_MS = 2, 5
 KEYS, VALUE = 100_000, b"v" * 100
 READ_KEY = b"k0"
-DOWN_AFTER_MS = 5000  # a node's default
+PEER_DOWN_AFTER_MS = 5000
 WARM_UP_LIMIT_S, SETTLE_SECONDS, IDLE_SECONDS = 900, 40, 10
 
 
@@ -118,10 +118,10 @@ class Subject:
                     self.results.add(case, title, self.name, self.run(load, self.plan.seconds))
 
 
-def group_of(program: Program, plan: Plan) -> Group:
+def group_of(program: Program, plan: Plan, peer_down_after_ms: int = PEER_DOWN_AFTER_MS) -> Group:
     if program.is_vedette:
-        return NodeGroup(Layout(program, quorum=True, down_after_ms=DOWN_AFTER_MS, directives=[], warm_up=plan.warm_up), LoopbackHosts())
-    return Group(Layout(program, down_after_ms=DOWN_AFTER_MS, directives=[*BASE_DIRECTIVES, "appendonly yes", "appendfsync always"]))
+        return NodeGroup(Layout(program, quorum=True, down_after_ms=None, directives=[], warm_up=plan.warm_up), LoopbackHosts())
+    return Group(Layout(program, down_after_ms=peer_down_after_ms, directives=[*BASE_DIRECTIVES, "appendonly yes", "appendfsync always"]))
 
 
 def measure_group(cases: Sequence[str], program: Program, plan: Plan, results: Results) -> None:
@@ -147,7 +147,7 @@ def measure_etcd(cases: Sequence[str], plan: Plan, results: Results) -> None:
         own = [case for case in cases if (case in DELAYED) == (loads is DELAYED)]
         with etcd.EtcdGroup(slow_disk.tracer(DELAY_MS) if loads is DELAYED else []) as group:
             leader = group.master()
-            subject = Subject(etcd.NAME, list(group.nodes.values()), lambda: etcd.EtcdClient(leader), plan, results)
+            subject = Subject(etcd.NAME, group.servers, lambda: etcd.EtcdClient(leader), plan, results)
             subject.measure_new_group(own)
             subject.measure_idle(own)
             subject.measure_loads(own, loads)

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from fixture.waiting import require
 
 from . import (checkout, churn, clusters, cold, commands, console, cores, cutovers, documents, embedded, eviction, failovers, first_calls,
-               footprint, histories, hosts, large, limits, lua, nodes, partitions, persistence, production, proportion, quorums,
+               footprint, histories, hosts, large, limits, lua, nodes, outages, partitions, persistence, production, proportion, quorums,
                replication, single_client, startup, sweep, tails, texts, tls, usage, vectors, workloads)
 from .plan import Plan, select
 from .pool import Pool
@@ -60,6 +60,7 @@ ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
 # `quick` and `summary` cannot select these, because they need other rounds, peers or tools.
 SECTIONS |= {
     "sweep": Section(sweep.method, sweep.measure, sweep.CASES, sweep.ranking),
+    "outage": Section(outages.method, outages.measure, outages.CASES),
     "production": Section(production.method, production.measure, production.CASES),
     "cores": Section(cores.method, cores.measure, cores.CASES),
     "churn": Section(churn.method, churn.measure, churn.CASES),

@@ -2,6 +2,9 @@
 import math
 import re
 from collections.abc import Sequence
+from dataclasses import replace
+
+from fixture import etcd
 
 from .programs import OURS
 from .results import Results, Row, pipeline_means
@@ -68,6 +71,13 @@ def measured_servers(results: Results, rows: Sequence[Row]) -> list[str]:
     """Returns the run's programs that have samples, followed by the variants and other subjects that a section has added."""
     measured = [name for row in rows for name in row.samples]
     return [name for name in dict.fromkeys([*results.versions, *measured]) if name in measured]
+
+
+def with_etcd_version(results: Results) -> Results:
+    """Adds etcd's version, which only the method records, to its name."""
+    label, *_ = re.findall(r"etcd \d[\d.]*", results.methods[results.plan]) or [etcd.NAME]
+    return replace(results, rows=[replace(row, samples={label if name == etcd.NAME else name: each for name, each in row.samples.items()})
+                                  for row in results.rows])
 
 
 def section_table(results: Results, section: str) -> str:
