@@ -63,6 +63,17 @@ public final class NodeLinks {
         }
     }
 
+    /**
+     * Returns the pause between two requests to a node. While slots move key by key, commits follow each other closely. The leader relays
+     * and delivers each, and the followers would only repeat its requests.
+     */
+    private long pauseMs() {
+        ClusterMap map = mode.map();
+        return map != null && !map.marks().isEmpty() && controller.hasMajority() && !controller.isLeading()
+                ? ProposalRelay.FOLLOWER_DELAY_MS
+                : 0;
+    }
+
     boolean isEmpty() {
         return links.isEmpty();
     }
@@ -170,7 +181,11 @@ public final class NodeLinks {
                 if (result.succeeded()) {
                     refusal = pollFailure == null ? refusal : null;
                     received(result.result());
-                    poll();
+                    if (pauseMs() > 0) {
+                        platform.after(pauseMs(), this::poll);
+                    } else {
+                        poll();
+                    }
                 } else {
                     if (last != null) {
                         controller.schedule();
@@ -220,7 +235,7 @@ public final class NodeLinks {
                     && base.clusterId().equals(map.clusterId());
             channel.put(map, usable ? base : null).onSuccess(this::received).onComplete(result -> {
                 refused(result.cause() instanceof Transport.Refused refused ? refused.getMessage() : null);
-                long delayMs = result.succeeded() && has(result.result(), map) ? 0 : REPEAT_PUT_MS;
+                long delayMs = result.succeeded() && has(result.result(), map) ? pauseMs() : REPEAT_PUT_MS;
                 platform.after(refusal == null ? delayMs : REFUSED_RETRY_MS, () -> {
                     putting = false;
                     deliver();

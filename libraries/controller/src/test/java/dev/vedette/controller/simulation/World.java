@@ -46,6 +46,7 @@ final class World {
 
     long nowMs;
     int lossPercent;
+    long requests;
 
     /** False for a cluster that replicates asynchronously, and so may lose writes in a failover. */
     boolean writeQuorum = true;
@@ -153,6 +154,7 @@ final class World {
 
     /** Sends a request that may be lost, delayed or repeated. */
     <T> Future<T> request(SimulatedProcess from, String address, Function<SimulatedProcess, Future<T>> handler) {
+        requests++;
         Promise<T> reply = Promise.promise();
         Runnable cancel = from.after(REQUEST_TIMEOUT_MS, () -> reply.tryFail("no reply in time"));
         Machine to = at(address);
