@@ -76,7 +76,7 @@ record Engines(
         HostNameCheck names = null;
         List<String> notices = List.of();
         if (settings.nodeHost() != null && settings.outgoing()) {
-            names = new HostNameCheck(trust, List.of(server.leaf()), HostNameCheck.otherNames(System.getenv()), false);
+            names = new HostNameCheck(trust, List.of(server.leaf()), HostNameCheck.otherNames(System.getenv()));
             // A group whose certificates do not name its hosts would fall apart.
             if (!names.isFor(server.leaf(), settings.nodeHost())) {
                 names = null;
@@ -109,8 +109,7 @@ record Engines(
                 : new HostNameCheck(
                         trust,
                         client == null ? List.of() : List.of(client.leaf()),
-                        HostNameCheck.otherNames(environment),
-                        true);
+                        HostNameCheck.otherNames(environment));
         return new Engines(engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust, names, List.of());
     }
 

@@ -21,9 +21,8 @@ import javax.net.ssl.SSLSession;
  *
  * @param own this process's certificates. A deployment may share one among all its hosts
  * @param otherNames the names that any server may have instead of its host's
- * @param acceptsNameless whether to accept a certificate that names no host, as those from Redis's scripts do
  */
-record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> otherNames, boolean acceptsNameless) {
+record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> otherNames) {
 
     private static final String VARIABLE = "VEDETTE_TLS_PEER_NAMES";
     private static final String ANY = "*";
@@ -58,7 +57,6 @@ record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> o
         }
         List<String> names = hostsOf(server);
         boolean accepted = isFor(server, host)
-                || (acceptsNameless && names.isEmpty())
                 || trust.certificates().contains(server)
                 || own.stream().anyMatch(mine -> hasSameIdentity(mine, server));
         if (!accepted) {
@@ -90,7 +88,7 @@ record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> o
                 && Set.copyOf(hostsOf(one)).equals(Set.copyOf(hostsOf(other)));
     }
 
-    /** Returns the alternative DNS names and IP addresses or, without any, the common name if it has the form of one. */
+    /** Returns the alternative DNS names and IP addresses or, without any, the common name. */
     private static List<String> hostsOf(X509Certificate certificate) {
         try {
             Collection<List<?>> alternatives =
@@ -103,7 +101,6 @@ record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> o
                     ? hosts
                     : PeerNames.commonName(certificate).stream()
                             .map(HostNameCheck::normalized)
-                            .filter(name -> name.matches("[*\\w-]+\\.[\\w.-]+|localhost") || HostPort.isIp(name))
                             .toList();
         } catch (CertificateParsingException | NamingException unreadable) {
             return List.of("an unreadable name");

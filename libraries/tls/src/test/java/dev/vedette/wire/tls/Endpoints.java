@@ -42,8 +42,10 @@ record Endpoints(Path directory, String library) {
         return client("tls-cert-file", name + ".crt", "tls-key-file", name + ".key");
     }
 
+    /** Has no certificate, and does not check the server's name. */
     Encryption anonymousClient() throws TlsException {
-        return Encryption.ofClient(directory.resolve("ca.crt"), null, Map.of(), Runnable::run);
+        return Encryption.ofClient(
+                directory.resolve("ca.crt"), null, Map.of("VEDETTE_TLS_PEER_NAMES", "*"), Runnable::run);
     }
 
     /** Returns the error for settings that must be refused, with paths relative to the directory. */

@@ -79,7 +79,8 @@ class HostNameCheckTest {
         "db1.example, db2.example, db1.example, false",
         "db1.example, '', db1.example, true",
         "db1.example, '', db2.example, false",
-        "Server-only, '', db1.example, true"
+        "db1, '', db1, true",
+        "Server-only, '', db1.example, false"
     })
     void aToolChecksTheName(String commonName, String alternative, String dialed, boolean accepted) throws Exception {
         Encryption server = alternative.isEmpty() ? server(commonName) : server(commonName, alternative);
@@ -96,6 +97,8 @@ class HostNameCheckTest {
         assertFalse(
                 Handshake.of(server, tool("ca.crt", "db2.example"), "10.0.0.1").isUp());
         assertTrue(Handshake.of(server, tool("server.crt", ""), "10.0.0.1").isUp());
+        assertTrue(Handshake.of(server("Server-only"), tool("ca.crt", "Server-only"), "10.0.0.1")
+                .isUp());
     }
 
     @ParameterizedTest
