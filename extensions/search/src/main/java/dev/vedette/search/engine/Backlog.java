@@ -63,7 +63,7 @@ final class Backlog {
         long size = switch (task) {
             case Task.Put put -> put.document().bytes();
             case Task.Remove remove -> (long) TASK_BYTES + remove.key().length;
-            case Task.Barrier _, Task.Merged _, Task.IdleCheck _ -> TASK_BYTES;
+            case Task.Barrier _, Task.Erase _, Task.Merged _, Task.IdleCheck _ -> TASK_BYTES;
         };
         (task instanceof Task.Remove ? removedKeys : memory).add(sign * size);
         micros += sign * (TASK_MICROS + size / BYTES_PER_MICRO + (task instanceof Task.Put ? graphMicros : 0));

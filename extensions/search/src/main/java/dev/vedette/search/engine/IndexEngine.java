@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,18 @@ public final class IndexEngine implements AutoCloseable {
         } else {
             var _ = snapshot().thenAccept(IndexSnapshot::close).thenRun(task);
         }
+    }
+
+    /** Bans the documents that have been deleted or replaced so far from the cache. The future never completes if the engine stops first. */
+    public synchronized CompletableFuture<?> eraseDeleted() {
+        CompletableFuture<?> done = new CompletableFuture<>();
+        if (stopReason == null && (latest != null || running)) {
+            add(new Task.Erase(done));
+        } else {
+            Objects.requireNonNull(cache).eraseAll();
+            done.complete(null);
+        }
+        return done;
     }
 
     private synchronized boolean isPublished() {

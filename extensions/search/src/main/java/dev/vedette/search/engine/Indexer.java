@@ -144,6 +144,11 @@ final class Indexer {
                     snapshot.close();
                 }
             }
+            case Task.Erase erase -> {
+                refresh(index);
+                index.eraseDeleted();
+                erase.done().complete(null);
+            }
             case Task.Merged(boolean completed) -> {
                 if (completed) {
                     refresh(index);

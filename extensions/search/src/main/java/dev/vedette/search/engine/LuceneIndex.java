@@ -46,7 +46,7 @@ final class LuceneIndex implements Closeable {
         Writers.silenceLucene();
         this.definition = definition;
         this.cache = cache;
-        this.mergePolicy = new CompactingMergePolicy(budget);
+        this.mergePolicy = new CompactingMergePolicy(budget, segment -> cache != null && cache.isBanned(segment));
         this.writer = Writers.open(definition, mergePolicy, merges, budget);
         this.reader = DirectoryReader.open(writer, true, cache != null);
         this.digests = new IndexedDigests(reader);
@@ -86,6 +86,9 @@ final class LuceneIndex implements Closeable {
 
     void put(Document document) throws IOException {
         Term key = term(document.key());
+        if (cache != null && digests.get(key) != null) {
+            cache.noteRemoval();
+        }
         digests.set(key, new BytesRef(document.digest()));
         writer.updateDocument(key, DocumentFields.of(definition, document, vectorFields));
         mergePolicy.countWrite();
@@ -103,6 +106,16 @@ final class LuceneIndex implements Closeable {
         if (digests.get(term) != null) {
             digests.set(term, null);
             writer.deleteDocuments(term);
+            if (cache != null) {
+                cache.noteRemoval();
+            }
+        }
+    }
+
+    /** Call directly after a {@link #refresh}. */
+    void eraseDeleted() {
+        if (cache != null) {
+            cache.eraseDeleted(reader);
         }
     }
 

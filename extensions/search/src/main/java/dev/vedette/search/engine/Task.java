@@ -18,6 +18,9 @@ sealed interface Task {
     /** After a completed merge, a refresh frees the old segments. A cancelled one is retried when the index is idle. */
     record Merged(boolean completed) implements Task {}
 
+    /** Bans the documents that the tasks before it have deleted or replaced from the cache. */
+    record Erase(CompletableFuture<?> done) implements Task {}
+
     /** Requests a refresh and a compaction, if there was no recent task. */
     record IdleCheck() implements Task {}
 }

@@ -59,6 +59,11 @@ final class Feeder {
         scan = new KeyScan(host, prefixes, index -> host.later(() -> onAdvanced.accept(index)));
     }
 
+    /** Returns whether the index's engine has been given all reported changes. */
+    boolean hasQueuedAll(LiveIndex index) {
+        return !builds.contains(index) && !lagging.contains(index);
+    }
+
     Set<LiveIndex> builds() {
         return Collections.unmodifiableSet(builds);
     }

@@ -9,10 +9,13 @@ import dev.vedette.store.extension.CacheSpace;
 import dev.vedette.store.extension.ExtensionHost;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,14 +28,27 @@ final class IndexCaches {
     private static final long CHECK_MILLIS = 500;
     private static final long SHUTDOWN_WAIT_MILLIS = 2000;
 
+    private static final long SHUTDOWN_ERASURE_MILLIS = 1000;
+
     private final ExtensionHost host;
+    private final Indexes indexes;
     private final Map<String, IndexCache> byIndex = new HashMap<>();
+    /** The indexes whose erasure has yet to be requested from their engines. */
+    private final Set<String> awaitingErasure = new HashSet<>();
+
+    /** The latest erasure that each index has been asked for. */
+    private final Map<String, CompletableFuture<?>> erasures = new HashMap<>();
+
+    private long rewrites;
     private @Nullable Thread writer;
     private boolean checkScheduled;
-    private boolean indexRemoved;
+    /** True at first, because a crash may have prevented the deletion of a copy. */
+    private boolean indexRemoved = true;
 
-    IndexCaches(ExtensionHost host) {
+    IndexCaches(ExtensionHost host, Indexes indexes) {
         this.host = host;
+        this.indexes = indexes;
+        rewrites = host.cacheSpace().rewrites();
     }
 
     /** Returns the cache for a new or rebuilt index, or null if it has no graph. */
@@ -53,11 +69,34 @@ final class IndexCaches {
 
     /** The files stay until the next check, so a reload that recreates the index can use them. */
     void remove(String index) {
-        indexRemoved |= byIndex.remove(index) != null;
+        IndexCache cache = byIndex.remove(index);
+        indexRemoved |= cache != null;
+        if (cache != null && (cache.mustBeDeleted() || isErasing(index))) {
+            awaitingErasure.add(index);
+        }
+        erasures.remove(index);
     }
 
-    /** Waits a bounded time for the running pass, and again for a last one. */
+    private boolean isErasing(String index) {
+        CompletableFuture<?> erasure = erasures.get(index);
+        return awaitingErasure.contains(index) || erasure != null && !erasure.isDone();
+    }
+
+    /** Waits a bounded time for the erasures, for the running pass, and for a last one. */
     void saveBeforeShutdown() {
+        requestErasures();
+        CompletableFuture.allOf(erasures.values().toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, SHUTDOWN_ERASURE_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+        byIndex.forEach((name, cache) -> {
+            if (isErasing(name)) {
+                cache.eraseAll();
+            }
+            // A long save must not prevent the deletion.
+            if (writer != null && cache.mustBeDeleted()) {
+                writer.interrupt();
+            }
+        });
         awaitWriter();
         startPass(true);
         awaitWriter();
@@ -76,8 +115,27 @@ final class IndexCaches {
             host.after(CHECK_MILLIS, () -> {
                 checkScheduled = false;
                 scheduleCheck();
+                requestErasures();
                 startPass(false);
             });
+        }
+    }
+
+    /** Once the data files have dropped their deleted values, no copy may keep them. */
+    private void requestErasures() {
+        long current = host.cacheSpace().rewrites();
+        if (current != rewrites) {
+            rewrites = current;
+            awaitingErasure.addAll(byIndex.keySet());
+            host.reportChanges();
+        }
+        awaitingErasure.retainAll(byIndex.keySet());
+        for (String name : List.copyOf(awaitingErasure)) {
+            LiveIndex index = indexes.require(name);
+            if (indexes.feeder().hasQueuedAll(index)) {
+                awaitingErasure.remove(name);
+                erasures.put(name, index.engine().eraseDeleted());
+            }
         }
     }
 
@@ -91,11 +149,14 @@ final class IndexCaches {
         List<IndexCache> due = byIndex.values().stream()
                 .filter(cache -> cache.isDue(nowMillis, stopping))
                 .toList();
-        if (indexRemoved || !due.isEmpty()) {
+        List<IndexCache> banned =
+                byIndex.values().stream().filter(IndexCache::mustBeDeleted).toList();
+        if (indexRemoved || !due.isEmpty() || !banned.isEmpty()) {
             indexRemoved = false;
             Set<Path> wanted =
                     byIndex.values().stream().map(IndexCache::fileName).collect(Collectors.toSet());
             writer = Thread.ofPlatform().daemon().name("vedette-search-cache").start(() -> {
+                banned.forEach(cache -> cache.deleteIfBanned(space.directory()));
                 due.forEach(cache -> cache.save(space.directory(), space.reservedBytes(), nowMillis));
                 IndexCache.deleteOthers(space.directory(), wanted, host.log());
             });

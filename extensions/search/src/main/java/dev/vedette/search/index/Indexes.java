@@ -37,7 +37,7 @@ final class Indexes {
         this.scheduler = scheduler;
         this.budget = budget;
         aliasBytes = budget.share(MemoryBudget.Use.OTHER_HEAP);
-        caches = new IndexCaches(host);
+        caches = new IndexCaches(host, this);
         feeder = new Feeder(
                 host, budget, prefixes, onAdvanced, index -> supervisor().checkBuild(index));
         supervisor = new Supervisor(host, budget, this, feeder);

@@ -1,8 +1,12 @@
 package dev.vedette.search.engine;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.testkit.filesystem.StoredFileContract;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +27,27 @@ class IndexCacheTest {
                 return writer.getDocStats().numDocs;
             }
         });
+    }
+
+    @Test
+    void anErasureBansOnlyACopyWithRemovedDocuments(@TempDir Path directory) throws IOException {
+        IndexCache cache = new IndexCache(directory.resolve("index-1"), new RecordingLog(), 0);
+        try (IndexWriter writer = emptyIndex()) {
+            writer.addDocument(List.of());
+            try (DirectoryReader reader = DirectoryReader.open(writer)) {
+                cache.offer(reader);
+                cache.save(directory, 0, 0);
+                cache.eraseDeleted(reader);
+                cache.deleteIfBanned(directory);
+                assertTrue(Files.exists(directory.resolve("index-1")));
+
+                cache.noteRemoval();
+                assertFalse(cache.mustBeDeleted());
+                cache.eraseDeleted(reader);
+                cache.deleteIfBanned(directory);
+                assertFalse(Files.exists(directory.resolve("index-1")));
+            }
+        }
     }
 
     private static void save(Path directory, int documents) throws IOException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.search.SearchServer;
 import dev.vedette.store.state.disk.LoadState;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IndexCachesTest {
 
     private static final int KEYS = 900;
+    private static final float SECRET = 1234.5677f;
     private static final String CREATE =
             "FT.CREATE i SCHEMA t TAG v VECTOR HNSW 8 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2 EF_CONSTRUCTION 8";
 
@@ -101,6 +103,71 @@ class IndexCachesTest {
     }
 
     @Test
+    void deletedAndReplacedValuesLeaveTheCacheAfterASnapshot() {
+        try (SearchServer store = filled()) {
+            store.call("HSET", "deleted", "v", vector(SECRET));
+            store.call("HSET", "replaced", "v", vector(SECRET));
+            store.run(CREATE);
+            awaitCache(store, true);
+            store.run("DEL deleted");
+            store.call("HSET", "replaced", "v", vector(-1));
+            store.run("SAVE");
+            awaitCache(store, false);
+            shutDown(store);
+        }
+        assertFalse(holdsSecret());
+    }
+
+    @Test
+    void aValueThatIsDeletedJustBeforeTheFinalSnapshotLeavesTheCache() {
+        try (SearchServer store = filled()) {
+            store.call("HSET", "deleted", "v", vector(SECRET));
+            store.run(CREATE);
+            awaitCache(store, true);
+            store.run("DEL deleted");
+            store.run("SAVE");
+            store.server.await(IndexCachesTest::noSaveIsRunning);
+            shutDown(store);
+        }
+        assertFalse(holdsSecret());
+    }
+
+    @Test
+    void aFlushErasesTheCacheEvenIfTheIndexIsCreatedAgainAtOnce() {
+        try (SearchServer store = filled()) {
+            store.run(CREATE);
+            awaitCaches(store, 1);
+            store.run("FLUSHALL");
+            store.run(CREATE);
+            awaitCaches(store, 0);
+        }
+    }
+
+    /** Waits for a copy that has most of the keys, and for the end of its save. */
+    private void awaitCache(SearchServer store, boolean withSecret) {
+        store.server.await(() -> {
+            store.server.advance(500);
+            return noSaveIsRunning() && cachedBytes().length() > KEYS * Float.BYTES && holdsSecret() == withSecret;
+        });
+    }
+
+    private boolean holdsSecret() {
+        return cachedBytes().contains(ByteText.of(vector(SECRET)));
+    }
+
+    private String cachedBytes() {
+        StringBuilder bytes = new StringBuilder();
+        for (Path file : caches().stream().flatMap(IndexCachesTest::list).toList()) {
+            try {
+                bytes.append(file.toString().endsWith(".vec") ? ByteText.of(Files.readAllBytes(file)) : "");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return bytes.toString();
+    }
+
+    @Test
     void aServerWithoutPersistenceWritesNothing() {
         assertBuiltFromKeys(CREATE);
         assertEquals(List.of(), list(directory).toList());
@@ -160,6 +227,7 @@ class IndexCachesTest {
 
     private List<Path> caches() {
         return list(directory)
+                .filter(Files::isDirectory)
                 .flatMap(IndexCachesTest::list)
                 .filter(path -> !path.getFileName().toString().contains("temp"))
                 .toList();

@@ -208,6 +208,7 @@ final class AofRewriter {
                 return;
             }
             status.rewritten(size[0]);
+            dataset.persistence.aofRewritten();
             log.log(INFO, "Background AOF rewrite finished successfully");
             if (status.phase() == Phase.NEEDS_BASE && !ended.cancelled && appender.isAppending()) {
                 onBase.run();

@@ -25,6 +25,8 @@ public final class PersistenceState {
     public final List<byte[]> functionLibraries = Collections.unmodifiableList(libraries);
 
     private long dirty;
+    private long dumpsWritten;
+    private long aofsRewritten;
     private long lastSaveMillis;
     private long lastLeftBytes;
     private long functionLibraryBytes;
@@ -46,6 +48,7 @@ public final class PersistenceState {
     /** Records a successful save that contains the given number of the {@link #dirty} changes. */
     public void saved(long changes, long nowMillis) {
         dirty -= changes;
+        dumpsWritten++;
         lastSaveMillis = nowMillis;
         bgsave.recordOutcome(true);
     }
@@ -124,6 +127,15 @@ public final class PersistenceState {
     /** Changes since the last successful save (INFO rdb_changes_since_last_save). */
     public long dirty() {
         return dirty;
+    }
+
+    public void aofRewritten() {
+        aofsRewritten++;
+    }
+
+    /** Returns how often the AOF, or else the dump, has been replaced. Unlike the statistics, it is never reset. */
+    public long replacements(boolean ofAof) {
+        return ofAof ? aofsRewritten : dumpsWritten;
     }
 
     /** Wall-clock time of the last successful save, or of start-up. */

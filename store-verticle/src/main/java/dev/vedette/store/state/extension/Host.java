@@ -189,7 +189,8 @@ final class Host implements ExtensionHost {
         return new CacheSpace(
                 config.resolve(extension.name() + "-cache-" + Integer.toHexString(dataFiles)),
                 persistent,
-                2 * services.usedBytes().getAsLong());
+                2 * services.usedBytes().getAsLong(),
+                services.persistence().replacements(config.getBool("appendonly")));
     }
 
     @Override

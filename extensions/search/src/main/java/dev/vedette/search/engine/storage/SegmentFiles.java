@@ -3,7 +3,9 @@ package dev.vedette.search.engine.storage;
 import dev.vedette.search.engine.fields.FieldNames;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.lucene.codecs.CodecUtil;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
@@ -27,11 +29,17 @@ public final class SegmentFiles {
 
     private SegmentFiles() {}
 
-    /** @param reader opened from a writer, with its deletions written */
-    public static void write(DirectoryReader reader, Path target, long bytesMax) throws IOException {
+    /**
+     * @param reader opened from a writer, with its deletions written
+     * @param names the segments to copy
+     */
+    public static void write(DirectoryReader reader, Set<String> names, Path target, long bytesMax) throws IOException {
         // A commit in memory would keep its segments there after they have been merged.
         SegmentInfos segments =
                 ((StandardDirectoryReader) reader).getSegmentInfos().clone();
+        List.copyOf(segments.asList()).stream()
+                .filter(segment -> !names.contains(segment.info.name))
+                .forEach(segments::remove);
         requireSpace(reader.directory(), segments, bytesMax, "disk space");
         try (Directory disk = new NIOFSDirectory(target, NoLockFactory.INSTANCE)) {
             for (String file : segments.files(false)) {
