@@ -78,7 +78,8 @@ class NewerRedisDataIT {
     void aDumpLoadsAndRestoresWithItsIndexes(int version) throws IOException {
         Path dump = write("data/dump.rdb", dump(version, INDEXED));
         Node target = servers.start(Maker.VEDETTE);
-        Tools.expect(0, "RDB version " + version, new RestoreCommand(), dump, "-p", target.port());
+        Tools.expect(
+                0, "RDB version " + version, new RestoreCommand(), dump, "-p", target.port(), "--allow-memory-only");
         assertFinds(target, "users-alias");
         assertFinds(servers.start(Maker.VEDETTE, "dir " + dump.getParent()), "users-alias");
     }
@@ -204,6 +205,7 @@ class NewerRedisDataIT {
                 UNUSABLE,
                 new RestoreCommand(),
                 dump,
+                "--allow-memory-only",
                 "-p",
                 servers.start(Maker.VEDETTE).port());
     }

@@ -82,7 +82,8 @@ class UnusableDataLive {
         source = servers.start(Maker.VEDETTE, "rdbcompression no");
         send(source, "RESTORE seats 0 " + foreignValue("graphdata", 600_000));
         send(source, "ACL SETUSER default -psync -sync -config");
-        new Import("--allow-unusable").assertEnds(true, "SCAN", "type graphdata, such as \"seats\"");
+        new Import("--allow-unusable", "--allow-memory-only")
+                .assertEnds(true, "SCAN", "type graphdata, such as \"seats\"");
     }
 
     @ParameterizedTest

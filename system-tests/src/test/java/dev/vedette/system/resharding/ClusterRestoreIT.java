@@ -39,7 +39,9 @@ class ClusterRestoreIT {
             assertEquals("0", cluster.text(node, "DBSIZE"));
 
             // A replay takes over the JVM's logging, so it needs a process.
-            cluster.tool("restore", "--no-backup", node, aof).in(directory).output();
+            cluster.tool("restore", "--no-backup", "--allow-memory-only", node, aof)
+                    .in(directory)
+                    .output();
             assertEquals("vw", cluster.text(node, "GET", "k"));
         }
     }

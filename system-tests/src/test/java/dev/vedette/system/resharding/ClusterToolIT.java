@@ -78,6 +78,7 @@ class ClusterToolIT {
                     0,
                     "Restored " + (KEYS + 1 + Counters.COUNT) + " keys to 2 shards",
                     "restore",
+                    "--allow-memory-only",
                     seed,
                     backup,
                     "--backup-dir",

@@ -191,7 +191,8 @@ class FenceIT {
 
     private static String transfer(int status, Runnable beforeVerify, String... start) {
         List<String> arguments = new ArrayList<>(List.of(start));
-        arguments.addAll(List.of("--no-backup", "--spool-dir", directory.toString(), target.address()));
+        arguments.addAll(
+                List.of("--no-backup", "--allow-memory-only", "--spool-dir", directory.toString(), target.address()));
         StringWriter output = new StringWriter();
         PrintWriter watcher = new PrintWriter(output) {
             @Override

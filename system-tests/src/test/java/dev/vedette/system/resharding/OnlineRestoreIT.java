@@ -110,6 +110,7 @@ class OnlineRestoreIT {
             try (RunningProgram tool = Program.bin(
                             "vedette",
                             "restore",
+                            "--allow-memory-only",
                             backup,
                             "--yes",
                             "--master-name",

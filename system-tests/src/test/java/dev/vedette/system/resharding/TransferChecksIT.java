@@ -37,6 +37,7 @@ class TransferChecksIT {
 
     private static final String PUT_BACK = "To put the previous data back, run: vedette ";
     private static final String WAIVER = "--allow-incomplete";
+    private static final String MEMORY_ONLY = "--allow-memory-only";
     private static final String LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)";
 
     private final Path directory;
@@ -126,6 +127,33 @@ class TransferChecksIT {
             assertContains(restore(0, waived(arguments)), "not saved to disk", "To save the data once");
             assertEquals("v", send(target, "GET k"));
         }
+    }
+
+    @Test
+    void aTargetWithoutPersistenceNeedsAnOptionUnlessTheSourceIsACacheToo() throws IOException {
+        Node source = servers.start(Maker.REDIS);
+        send(source, "SET k new");
+        Node target = oneShard();
+        send(target, "SET k old");
+        String refusal = "a restart of " + address(target) + " would lose the data";
+        Object[] file = {dump(source), "-p", target.port(), "--yes"};
+        Object[] live = {address(target), "--from", address(source), "--replace", "--spool-dir", directory};
+
+        assertContains(runExactly(4, new RestoreCommand(), file), refusal, MEMORY_ONLY);
+        assertContains(runExactly(4, new ClusterCommand(), "restore", address(target), file[0], "--merge"), refusal);
+        TestClient.text(source.port(), "CONFIG", "SET", "save", "3600 1");
+        assertContains(runExactly(4, new ImportCommand(), live), refusal);
+        TestClient.text(source.port(), "CONFIG", "SET", "save", "");
+        send(source, "ACL SETUSER default -config");
+        assertContains(runExactly(4, new ImportCommand(), live), refusal);
+        assertEquals("old", send(target, "GET k"));
+
+        send(source, "ACL SETUSER default +config");
+        putBack(runExactly(0, new ImportCommand(), live)).output();
+        assertEquals("old", send(target, "GET k"));
+        assertContains(restore(0, file), "in memory only");
+        assertContains(runExactly(0, new RestoreCommand(), waived(file)), "in memory only");
+        assertEquals("new", send(target, "GET k"));
     }
 
     @Test
@@ -352,7 +380,15 @@ class TransferChecksIT {
         return run(status, new RestoreCommand(), arguments);
     }
 
+    /** Accepts a target without persistence, as the fixtures' servers are by default. */
     private String run(int status, Object command, Object... arguments) {
+        return runExactly(
+                status,
+                command,
+                Stream.concat(Stream.of(arguments), Stream.of(MEMORY_ONLY)).toArray());
+    }
+
+    private String runExactly(int status, Object command, Object... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output, true);
         String[] all = Stream.concat(Stream.of(arguments), Stream.of("--backup-dir", directory.resolve("it's kept")))

@@ -327,7 +327,14 @@ class SearchClusterIT {
         assertEquals(
                 0,
                 new CommandLine(new RestoreCommand())
-                        .execute(backup, "--port=" + seed.port(), "-a", PASSWORD, "--yes", "--no-backup"));
+                        .execute(
+                                backup,
+                                "--port=" + seed.port(),
+                                "-a",
+                                PASSWORD,
+                                "--yes",
+                                "--no-backup",
+                                "--allow-memory-only"));
         for (VedetteNode master : masters) {
             assertEquals("[idx]", run(master, "FT._LIST"));
             assertEquals("[20]", run(master, "FT.SEARCH saved * LIMIT 0 0"));

@@ -169,6 +169,7 @@ class SearchPersistenceIT {
                 "-p",
                 target.port(),
                 "--yes",
+                "--allow-memory-only",
                 "--backup-dir",
                 kept);
         assertFinds(1, target);
@@ -183,6 +184,7 @@ class SearchPersistenceIT {
                     "-p",
                     target.port(),
                     "--yes",
+                    "--allow-memory-only",
                     "--no-backup");
         }
         assertEquals(List.of("previous"), indexes(target));

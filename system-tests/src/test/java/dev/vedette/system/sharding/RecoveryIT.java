@@ -128,7 +128,7 @@ class RecoveryIT {
             Files.delete(obstacle);
             assertEquals(obstacle, keptFile(blocked));
 
-            Program.bin("vedette", "restore", keptFile(master), "--yes", "-p", outdated.port())
+            Program.bin("vedette", "restore", keptFile(master), "--yes", "--allow-memory-only", "-p", outdated.port())
                     .in(home)
                     .output();
             assertEquals("value", send(outdated, "GET paid"));

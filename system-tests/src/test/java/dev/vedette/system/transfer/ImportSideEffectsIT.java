@@ -81,15 +81,13 @@ class ImportSideEffectsIT extends ImportFixture {
     }
 
     @Test
-    void anImportThatWouldDropPersistenceOrUsersIsIncomplete() throws IOException {
+    void anImportThatWouldDropUsersIsIncomplete() throws IOException {
         Node source = sources.startServer("save 86400 1", "user app on >secret ~* +@all", "user known on nopass");
         Node target = targets.startServer("user known on nopass");
         send(source, "SET k v");
         Object[] both = {target.address(), "--from", source.address()};
 
-        ToolRun refused = runImport(ToolRun.REFUSED, both);
-        assertPrinted(refused, "a restart of " + target.address() + " would lose it");
-        assertPrinted(refused, "lacks these of the source: app.");
+        assertPrinted(runImport(ToolRun.REFUSED, both), "lacks these of the source: app.");
         assertEquals("0", query(target, "DBSIZE"));
         assertPrinted(
                 runImport(0, target.address(), "--from", source.address(), "--allow-incomplete"), "Warning: ACL users");

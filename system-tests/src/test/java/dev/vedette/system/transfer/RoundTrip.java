@@ -49,11 +49,11 @@ final class RoundTrip {
             measure("cluster import", cluster.address(), "--from", single.address(), "--compare");
             measure("cluster backup", cluster.address(), "backup");
             cluster.sendToAll("FLUSHALL", "ASYNC");
-            measure("cluster restore", cluster.address(), "backup");
+            measure("cluster restore", cluster.address(), "backup", "--allow-memory-only");
             single.sendToAll("FLUSHALL", "ASYNC");
             measure("cluster export", cluster.address(), "--to", single.address(), "--fence");
             assertEquals(Integer.toString(keys), TestClient.text(single.port(), "DBSIZE"));
-            measure("restore", "backup", "--yes", "-p", single.port());
+            measure("restore", "backup", "--yes", "--allow-memory-only", "-p", single.port());
             assertEquals(Integer.toString(keys), TestClient.text(single.port(), "DBSIZE"));
         }
         return peakMib;

@@ -76,12 +76,24 @@ final class ToolRun {
         return this;
     }
 
-    /** Runs the tool and returns its exit status. Lists among the arguments are flattened. */
+    /**
+     * Runs the tool and returns its exit status. Lists among the arguments are flattened. A transfer gets {@code --allow-memory-only},
+     * because the fixtures' servers have no persistence by default.
+     */
     int run(Object... arguments) {
         List<String> words = Stream.of(arguments)
                 .flatMap(argument -> argument instanceof List<?> list ? list.stream() : Stream.of(argument))
                 .map(String::valueOf)
                 .toList();
+        boolean transfers = String.join(" ", words).matches("(?s)(cluster )?(restore|import|export) .*");
+        return runExactly(
+                transfers
+                        ? Stream.concat(words.stream(), Stream.of("--allow-memory-only"))
+                                .toList()
+                        : words);
+    }
+
+    private int runExactly(List<String> words) {
         lines.add("$ vedette " + String.join(" ", words));
         Thread tool = Thread.ofPlatform()
                 .daemon()
@@ -191,7 +203,8 @@ final class ToolRun {
             if (words.getFirst().equals("cli")) {
                 Program.of("redis-cli", "-e", words.subList(1, words.size())).output();
             } else {
-                last = new ToolRun(false, FINISH).expect(0, words);
+                last = new ToolRun(false, FINISH);
+                assertEquals(0, last.runExactly(words), last::output);
             }
         }
         return last;

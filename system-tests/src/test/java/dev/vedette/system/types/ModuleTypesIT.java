@@ -300,7 +300,17 @@ class ModuleTypesIT {
         Tools.expect(0, "Wrote 10 keys", new ConvertCommand(), "--to", "redis-8.8", backup, converted);
         changeAll(client, "", 200);
 
-        Tools.expect(0, "", new RestoreCommand(), converted, "--yes", "--backup-dir", directory, "-p", server.port());
+        Tools.expect(
+                0,
+                "",
+                new RestoreCommand(),
+                converted,
+                "--yes",
+                "--allow-memory-only",
+                "--backup-dir",
+                directory,
+                "-p",
+                server.port());
         assertEquals(content, contentOfAll(client, ""));
         Tools.expect(0, "", new RestoreCommand(), backup, "--dir", directory.resolve("data"));
         try (Servers servers = InProcess.servers(directory)) {

@@ -206,7 +206,16 @@ class TimeSeriesIT {
                 Tools.expect(0, "", new BackupCommand(), "-p", server.port(), backup);
                 run(client, "FLUSHALL");
                 Tools.expect(
-                        0, "", new RestoreCommand(), backup, "--yes", "--backup-dir", directory, "-p", server.port());
+                        0,
+                        "",
+                        new RestoreCommand(),
+                        backup,
+                        "--yes",
+                        "--allow-memory-only",
+                        "--backup-dir",
+                        directory,
+                        "-p",
+                        server.port());
                 assertRuleContinues(client, "t");
             }
         }

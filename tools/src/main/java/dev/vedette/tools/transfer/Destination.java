@@ -74,7 +74,7 @@ final class Destination {
         backup = new SafetyBackup(target, options.backupDirectory, options.noBackup, completeness, out);
         continuity = new Continuity(target);
         replicas = new TargetReplicas(target);
-        durability = new Durability(target, out);
+        durability = new Durability(target, options.allowsMemoryOnly || completeness.isWaived(), out);
     }
 
     TransferTarget target() {
@@ -299,8 +299,9 @@ final class Destination {
                         DurableFiles.parent(from).toString())
                 : List.of(from.toString(), "--yes", "--no-backup");
         // The target's limits, which the operator has accepted, apply to that restore too.
+        String memoryOnly = durability.mayBeMemoryOnly() ? " " + Durability.ALLOW_MEMORY_ONLY : "";
         return side.shellCommand("restore", address(), arguments)
-                + (completeness.isWaived() ? " " + Completeness.OPTION : "")
+                + (completeness.isWaived() ? " " + Completeness.OPTION : memoryOnly)
                 + (mode == WriteMode.REPLACE_ALL ? "" : " --undo");
     }
 

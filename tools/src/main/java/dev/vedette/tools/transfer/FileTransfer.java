@@ -73,6 +73,7 @@ final class FileTransfer implements Transfer {
             staged = StagedDatabases.plan(target, demands);
         }
         destination.check(demands, findings);
+        findings.attempt(() -> destination.durability().requirePersistence(findings));
         findings.attempt(() -> indexes.check(demands.indexes(), request.mode(), findings));
         destination.checkBackup(findings);
         target.importMode().checkLeftOn(request.mode().deletes(), findings);

@@ -1,6 +1,7 @@
 package dev.vedette.tools.transfer;
 
 import dev.vedette.tools.command.Completeness;
+import dev.vedette.tools.transfer.verify.Durability;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -24,6 +25,12 @@ public final class TransferOptions {
             names = "--no-backup",
             description = "Do not back up a running target first. A failure can then lose its data.")
     boolean noBackup;
+
+    @Option(
+            names = Durability.ALLOW_MEMORY_ONLY,
+            description =
+                    "Accept a running target without persistence, such as a cache. A restart then loses the data.")
+    boolean allowsMemoryOnly;
 
     @Mixin
     final Completeness completeness = new Completeness();

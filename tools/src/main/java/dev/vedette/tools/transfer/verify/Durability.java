@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Gets the written data onto the disks of the target's masters and connected replicas, by each one's kind of persistence. */
 public final class Durability {
 
+    public static final String ALLOW_MEMORY_ONLY = "--allow-memory-only";
+
     /** With {@code appendfsync everysec}, an fsync starts within this time after a write, unless one is still pending. */
     private static final Duration FSYNC_DELAY = Duration.ofSeconds(2);
 
@@ -43,6 +45,8 @@ public final class Durability {
     private final TransferTarget target;
     private final ServerConnections nodes;
     private final PrintWriter out;
+    private final boolean allowsMemoryOnly;
+    private boolean hasMasterInMemory;
 
     /** The servers that are configured without persistence. */
     private final List<String> inMemory = new ArrayList<>();
@@ -60,7 +64,8 @@ public final class Durability {
     private final Set<Endpoint> fsynced = new HashSet<>();
     private long writtenNanos;
 
-    public Durability(TransferTarget target, PrintWriter out) {
+    public Durability(TransferTarget target, boolean allowsMemoryOnly, PrintWriter out) {
+        this.allowsMemoryOnly = allowsMemoryOnly;
         this.target = target;
         this.nodes = target.side().nodes();
         this.out = out;
@@ -72,6 +77,7 @@ public final class Durability {
             Endpoint server = master.address();
             Persistence persistence = persistence(server);
             if (persistence == Persistence.NONE) {
+                hasMasterInMemory = true;
                 findings.warning(
                         server + " has no persistence: after a restart it is empty, or has the data of its last SAVE.");
             } else if (persistence != Persistence.AOF) {
@@ -93,14 +99,29 @@ public final class Durability {
         }
     }
 
-    /** Checks that data which survives a restart of the source also survives one of the target, which takes its place. */
-    public void checkAgainst(ServerConnections source, List<Member> shards, Findings findings) throws ToolException {
+    /** Refuses a target that would keep the data only in memory, unless an option accepts that. */
+    public void requirePersistence(Findings findings) throws ToolException {
         for (Member master : target.masters()) {
-            if (isMemoryOnly(master.address()) && anyPersists(source, shards)) {
-                findings.omission("the source keeps its data on disk, but a restart of " + master.address()
-                        + " would lose it; set appendonly or save there.");
+            if (!allowsMemoryOnly && isMemoryOnly(master.address())) {
+                findings.problem("a restart of " + master.address()
+                        + " would lose the data; set appendonly or save there, or pass " + ALLOW_MEMORY_ONLY);
             }
         }
+    }
+
+    /** Like {@link #requirePersistence}, except that a source which is known to have no persistence needs none from its successor. */
+    public void checkAgainst(ServerConnections source, List<Member> shards, Findings findings) throws ToolException {
+        for (Member shard : shards) {
+            if (persistence(source, shard.address()) != Persistence.NONE) {
+                requirePersistence(findings);
+                return;
+            }
+        }
+    }
+
+    /** Returns whether a restore into this target may need {@link #ALLOW_MEMORY_ONLY}. Call after {@link #check}. */
+    public boolean mayBeMemoryOnly() {
+        return allowsMemoryOnly || hasMasterInMemory;
     }
 
     private boolean isMemoryOnly(Endpoint master) throws ToolException {
@@ -117,20 +138,6 @@ public final class Durability {
             }
         }
         return true;
-    }
-
-    private static boolean anyPersists(ServerConnections source, List<Member> shards) throws ToolException {
-        for (Member shard : shards) {
-            boolean persists = switch (persistence(source, shard.address())) {
-                case AOF, SAVE_POINTS -> true;
-                case UNKNOWN -> source.info(shard.address()).number("rdb_saves", 0) > 0;
-                case NONE -> false;
-            };
-            if (persists) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private void checkSaves(Endpoint server, boolean required, Findings findings) throws ToolException {
