@@ -7,29 +7,25 @@ import dev.vedette.store.extension.ReplyWriter;
 /** The ARINFO command. Arrays have no slices here, so those fields describe how Redis would store the elements by default. */
 final class ArrayInfo {
 
-    private static final int SLICE_SIZE = 4096;
-    private static final int SLICES_PER_BLOCK = 2048;
+    private static final int SLICE_SIZE = Division.SLICES.width();
+    private static final int SLICES_PER_BLOCK = Division.BLOCKS.width() / SLICE_SIZE;
     private static final int SPARSE_ELEMENTS_MAX = 10;
     private static final int CAPACITY_MIN = 4;
     private static final int FIELDS = 7;
     private static final int FULL_FIELDS = 12;
 
-    private long blocks;
     private long denseSlices;
     private long denseElements;
     private long denseCapacity;
     private long sparseSlices;
     private long sparseCapacity;
 
+    /** Visits every slice, for the fields of FULL. */
     private ArrayInfo(ArrayValue array) {
-        long block = -1;
         for (Cursor cursor = array.between(0, ArrayValue.INDEX_MAX); cursor.next(); ) {
             long first = cursor.index();
             long end = (first | SLICE_SIZE - 1) + 1;
             long last = end == 0 ? ArrayValue.INDEX_MAX : end - 1;
-            long nextBlock = Long.divideUnsigned(first, (long) SLICE_SIZE * SLICES_PER_BLOCK);
-            blocks += nextBlock == block ? 0 : 1;
-            block = nextBlock;
             addSlice(array, first, last);
             if (end == 0) {
                 break;
@@ -69,28 +65,33 @@ final class ArrayInfo {
         if (array.size() == 0) {
             ArrayCalls.failOnce(call, Errors.NO_SUCH_KEY);
         } else {
-            new ArrayInfo(array).reply(call.out(), array, full);
+            reply(call.out(), array, full);
         }
     }
 
-    private void reply(ReplyWriter out, ArrayValue array, boolean full) {
+    private static void reply(ReplyWriter out, ArrayValue array, boolean full) {
+        long blocks = array.blocks();
         long directory = Long.divideUnsigned(array.length() - 1, SLICE_SIZE) + 1;
         boolean hasBlocks = directory > SLICES_PER_BLOCK;
         out.map(full ? FULL_FIELDS : FIELDS);
         field(out, "count", array.size());
         field(out, "len", array.length());
         field(out, "next-insert-index", WriteHandlers.fits(array.position, 1) ? array.position : 0);
-        field(out, "slices", denseSlices + sparseSlices);
+        field(out, "slices", array.slices());
         field(out, "directory-size", hasBlocks ? Math.max(CAPACITY_MIN, powerOfTwo(blocks)) : powerOfTwo(directory));
         field(out, "super-dir-entries", hasBlocks ? blocks : 0);
         field(out, "slice-size", SLICE_SIZE);
         if (full) {
-            field(out, "dense-slices", denseSlices);
-            field(out, "sparse-slices", sparseSlices);
-            ratio(out, "avg-dense-size", denseCapacity, denseSlices);
-            ratio(out, "avg-dense-fill", denseElements, denseCapacity);
-            ratio(out, "avg-sparse-size", sparseCapacity, sparseSlices);
+            new ArrayInfo(array).replyWithSlices(out);
         }
+    }
+
+    private void replyWithSlices(ReplyWriter out) {
+        field(out, "dense-slices", denseSlices);
+        field(out, "sparse-slices", sparseSlices);
+        ratio(out, "avg-dense-size", denseCapacity, denseSlices);
+        ratio(out, "avg-dense-fill", denseElements, denseCapacity);
+        ratio(out, "avg-sparse-size", sparseCapacity, sparseSlices);
     }
 
     private static void field(ReplyWriter out, String name, long value) {

@@ -21,7 +21,7 @@ final class ArrayValue extends Value {
     static final long INDEX_MAX = -2;
 
     /** Includes the key's entry in the index of newer features. */
-    private static final int OBJECT_BYTES = 232;
+    private static final int OBJECT_BYTES = 248;
 
     private static final int LEAF_OBJECT_BYTES = 64;
 
@@ -31,6 +31,8 @@ final class ArrayValue extends Value {
     long position;
 
     private long count;
+    private long slices;
+    private long blocks;
 
     ArrayValue() {
         leaves.add(new Leaf(memory()));
@@ -42,6 +44,18 @@ final class ArrayValue extends Value {
         original.leaves.forEach(leaf -> leaves.add(leaf.duplicate(memory, blobs)));
         position = original.position;
         count = original.count;
+        slices = original.slices;
+        blocks = original.blocks;
+    }
+
+    /** Returns the number of {@link Division#SLICES} that have an element. */
+    long slices() {
+        return slices;
+    }
+
+    /** Returns the number of {@link Division#BLOCKS} that have an element. */
+    long blocks() {
+        return blocks;
     }
 
     /** Returns the highest index plus one. */
@@ -82,12 +96,36 @@ final class ArrayValue extends Value {
             leaf.values.set(rank, value);
             return;
         }
+        long before = indexBefore(number, rank);
+        long after = indexFrom(number, rank);
+        slices += Division.SLICES.addedBy(before, index, after);
+        blocks += Division.BLOCKS.addedBy(before, index, after);
         if (leaf.isFull()) {
             leaf = makeRoom(number, rank);
             rank = leaf.rank(index);
         }
         leaf.insert(rank, index, value);
         count++;
+    }
+
+    /** Returns the last index before a rank of a leaf, or {@link Division#NO_INDEX}. */
+    private long indexBefore(int number, int rank) {
+        if (rank > 0) {
+            return leaves.get(number).index(rank - 1);
+        }
+        return number == 0
+                ? Division.NO_INDEX
+                : indexBefore(number - 1, leaves.get(number - 1).size());
+    }
+
+    /** Returns the first index from a rank of a leaf onwards, or {@link Division#NO_INDEX}. */
+    private long indexFrom(int number, int rank) {
+        if (rank < leaves.get(number).size()) {
+            return leaves.get(number).index(rank);
+        }
+        return number + 1 == leaves.size()
+                ? Division.NO_INDEX
+                : leaves.get(number + 1).first();
     }
 
     /** Returns the leaf for a new element at a rank of a full one. Filling in either direction leaves full leaves behind. */
@@ -111,10 +149,15 @@ final class ArrayValue extends Value {
     void remove(long low, long high) {
         int from = leafOf(low);
         List<Leaf> touched = leaves.subList(from, leafOf(high) + 1);
-        for (Leaf leaf : touched) {
+        long before = indexBefore(from, leaves.get(from).rank(low));
+        for (int number = from; number < from + touched.size(); number++) {
+            Leaf leaf = leaves.get(number);
             int start = leaf.rank(low);
             int end = leaf.rank(high + 1);
             if (start < end) {
+                long after = indexFrom(number, end);
+                slices -= Division.SLICES.emptiedBy(before, leaf, start, end, after);
+                blocks -= Division.BLOCKS.emptiedBy(before, leaf, start, end, after);
                 leaf.remove(start, end);
                 count -= end - start;
             }
@@ -145,6 +188,8 @@ final class ArrayValue extends Value {
         leaves.clear();
         leaves.add(new Leaf(memory()));
         count = 0;
+        slices = 0;
+        blocks = 0;
         for (Leaf leaf : old) {
             for (int rank = 0; rank < leaf.size() && count < total; rank++) {
                 long index = leaf.index(rank);

@@ -51,7 +51,7 @@ class ArrayModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 1", "0, 1000", "9223372036854775000, 1", "-4000, 1"})
+    @CsvSource({"0, 1", "0, 1000", "0, 1000000", "9223372036854775000, 1", "-4000, 1"})
     void randomChangesMatchTheModel(long base, long gap) throws IOException {
         for (int step = 0; step < 3000; step++) {
             long low = base + random.nextInt(3000) * gap;
@@ -76,12 +76,56 @@ class ArrayModelTest {
                     pairs(model.subMap(low, true, high + 200, true).descendingMap()),
                     scan(high + 200, low),
                     "step " + step);
+            if (step % 50 == 0) {
+                assertSlicesMatchTheModel("k");
+            }
         }
+        server.run("COPY k copy");
+        assertSlicesMatchTheModel("copy");
         byte[] stored = TypeFixture.serialized(server.value("k"));
         assertEquals(pairs(model), scan(0, -2));
         server.restore("k", stored);
         assertEquals(pairs(model), scan(0, -2));
         assertEquals(new Reply.Int(model.size()), server.run("ARCOUNT k"));
+        assertSlicesMatchTheModel("k");
+    }
+
+    private void assertSlicesMatchTheModel(String key) {
+        if (!model.isEmpty()) {
+            boolean hasBlocks = model.lastKey() >>> 23 > 0;
+            assertEquals(new Reply.Int(distinctIndexes(12)), info(key, "slices"));
+            assertEquals(new Reply.Int(hasBlocks ? distinctIndexes(23) : 0), info(key, "super-dir-entries"));
+        }
+    }
+
+    private long distinctIndexes(int ignoredBits) {
+        return model.keySet().stream()
+                .map(index -> index >>> ignoredBits)
+                .distinct()
+                .count();
+    }
+
+    private Reply info(String key, String field) {
+        List<Reply> fields = server.run("ARINFO " + key).elements();
+        return fields.get(fields.indexOf(Reply.Bulk.of(field)) + 1);
+    }
+
+    @Test
+    @Timeout(60)
+    void theInfoOfASparseArrayVisitsNoSlice() {
+        for (long i = 1; i <= 50_000; i++) {
+            server.run("ARSET k " + i * 5000 + " x");
+            assertEquals(new Reply.Int(i), info("k", "slices"));
+        }
+    }
+
+    @Test
+    void aResizedRingCountsOnlyItsOwnSlices() {
+        server.run("ARMSET k 100000 a 90000000 b");
+        server.run("ARSEEK k 9000");
+        server.run("ARINSERT k c d");
+        server.run("ARRING k 4 x");
+        assertEquals(new Reply.Int(1), info("k", "slices"));
     }
 
     @ParameterizedTest
