@@ -144,28 +144,51 @@ final class GraphEditor {
     private void bridge(int[] elements, int level) {
         int[] groups = IntStream.range(0, elements.length).toArray();
         LongHeap pairs = new LongHeap();
-        for (int a = 0; a < elements.length; a++) {
-            Vectors.Ruler ruler = set.vectors.from(set.vectors.get(elements[a]));
-            for (int b = a + 1; b < Math.min(elements.length, a + REPAIR_CANDIDATES); b++) {
-                if (links.areLinked(elements[a], elements[b], level)) {
-                    groups[root(groups, a)] = root(groups, b);
-                } else {
-                    pairs.add(Hit.of(ruler.to(elements[b]), a * elements.length + b));
+        int measuredFrom = -1;
+        Vectors.Ruler ruler = null;
+        // A new link never makes another one wanted, so the pairs that are not wanted now need no comparison.
+        for (int pair : unlinkedPairs(elements, groups, level)) {
+            int a = pair / elements.length;
+            int b = pair % elements.length;
+            if (isWanted(elements, groups, a, b, level)) {
+                if (ruler == null || measuredFrom != a) {
+                    ruler = set.vectors.from(set.vectors.get(elements[a]));
+                    measuredFrom = a;
                 }
+                pairs.add(Hit.of(ruler.to(elements[b]), pair));
             }
         }
         while (pairs.size() > 0) {
             long pair = pairs.removeLeast();
             int a = Hit.element(pair) / elements.length;
             int b = Hit.element(pair) % elements.length;
-            boolean wanted = root(groups, a) != root(groups, b)
-                    || isBelowHalf(elements[a], level)
-                    || isBelowHalf(elements[b], level);
-            if (wanted && !links.isFull(elements[a], level) && !links.isFull(elements[b], level)) {
+            if (isWanted(elements, groups, a, b, level)) {
                 links.link(elements[a], elements[b], level, Hit.distance(pair));
                 groups[root(groups, a)] = root(groups, b);
             }
         }
+    }
+
+    /** Joins the groups of linked elements. Returns the other pairs of positions, each as {@code a * elements.length + b}. */
+    private int[] unlinkedPairs(int[] elements, int[] groups, int level) {
+        IntStream.Builder pairs = IntStream.builder();
+        for (int a = 0; a < elements.length; a++) {
+            for (int b = a + 1; b < Math.min(elements.length, a + REPAIR_CANDIDATES); b++) {
+                if (links.areLinked(elements[a], elements[b], level)) {
+                    groups[root(groups, a)] = root(groups, b);
+                } else {
+                    pairs.add(a * elements.length + b);
+                }
+            }
+        }
+        return pairs.build().toArray();
+    }
+
+    private boolean isWanted(int[] elements, int[] groups, int a, int b, int level) {
+        boolean useful = root(groups, a) != root(groups, b)
+                || isBelowHalf(elements[a], level)
+                || isBelowHalf(elements[b], level);
+        return useful && !links.isFull(elements[a], level) && !links.isFull(elements[b], level);
     }
 
     private boolean isBelowHalf(int element, int level) {
