@@ -75,6 +75,7 @@ final class AofWriter implements Runnable {
     /** The writer stops collecting batches and writes once it has this many bytes. */
     private static final int GROUP_BYTES_MAX = 1024 * 1024;
 
+    private static final long DELAY_STEP_MICROS = 100_000;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long FSYNC_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -383,9 +384,12 @@ final class AofWriter implements Runnable {
         stampedSecond = second;
     }
 
+    /** Sleeps in steps, so that lowering the delay also ends one that is in progress. */
     private void delay() {
         try {
-            TimeUnit.MICROSECONDS.sleep(delayMicros);
+            for (long sleptMicros = 0; sleptMicros < delayMicros; sleptMicros += DELAY_STEP_MICROS) {
+                TimeUnit.MICROSECONDS.sleep(Math.min(DELAY_STEP_MICROS, delayMicros - sleptMicros));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
