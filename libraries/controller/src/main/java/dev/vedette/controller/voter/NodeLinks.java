@@ -23,6 +23,7 @@ public final class NodeLinks {
     /** How late a reply may be before the node's last report is no longer used. */
     private static final long LATE_MS = 1000;
 
+    private static final long FOLLOWER_PAUSE_MS = 250;
     private static final int KEPT_MAPS = 64;
 
     private final Controller controller;
@@ -70,7 +71,7 @@ public final class NodeLinks {
     private long pauseMs() {
         ClusterMap map = mode.map();
         return map != null && !map.marks().isEmpty() && controller.hasMajority() && !controller.isLeading()
-                ? ProposalRelay.FOLLOWER_DELAY_MS
+                ? Math.min(FOLLOWER_PAUSE_MS, mode.pollMs())
                 : 0;
     }
 
