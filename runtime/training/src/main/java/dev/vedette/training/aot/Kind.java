@@ -8,6 +8,7 @@ import java.util.Locale;
  * in bin/.
  */
 public enum Kind {
+    NODE("NodeMain", "common store cluster"),
     SERVER("ServerMain", "common store"),
     SENTINEL("ServerMain", "common small"),
     CLUSTERED_SERVER("ServerMain", "common store cluster"),

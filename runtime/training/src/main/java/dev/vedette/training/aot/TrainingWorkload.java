@@ -39,6 +39,7 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
 
     Training of(Kind kind) throws IOException {
         return switch (kind) {
+            case NODE -> new NodeTraining(directory, clusterArguments(kind), batches(), start).training();
             case SERVER -> server();
             case SENTINEL -> sentinel();
             case CLUSTERED_SERVER, CLUSTERED_SENTINEL -> clustered(kind);
@@ -228,11 +229,7 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
             TrainingClient.awaitPong(process, port);
             if (kind == Kind.CLUSTERED_SERVER) {
                 exerciseServer(port);
-                // Nodes use this cache, so its warm-up gets their configuration.
-                TrainingClient.send(
-                        port,
-                        "CONFIG SET appendonly yes appendfsync always write-quorum majority",
-                        "CONFIG SET warm-up yes");
+                TrainingClient.send(port, "CONFIG SET warm-up yes");
                 TrainingClient.awaitWarmUp(port);
             } else {
                 exerciseSentinel(port);
@@ -295,7 +292,7 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
         }
     }
 
-    private static void exerciseServer(int port) throws IOException {
+    static void exerciseServer(int port) throws IOException {
         TrainingClient.send(
                 port,
                 "PING",
@@ -319,7 +316,7 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
                 "INFO");
     }
 
-    private static void exerciseSentinel(int port) throws IOException {
+    static void exerciseSentinel(int port) throws IOException {
         TrainingClient.send(
                 port,
                 "PING",
