@@ -24,8 +24,8 @@ final class LeaderRequest {
     /** An attempt that fails sooner was refused, and did not time out. */
     private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final long CHECK_PERIOD_MS = 20;
-    private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long CHECK_PERIOD_MS = 10;
+    private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Supplier<VoterStatus> status;
     private final Function<Voter, Future<Buffer>> send;

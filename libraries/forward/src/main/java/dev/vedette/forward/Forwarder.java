@@ -36,6 +36,11 @@ public final class Forwarder {
     private static final long CHECK_MILLIS = 500;
     private static final long WARNING_MILLIS = 10_000;
 
+    /** A server takes its role shortly after the sentinels have named it. For this long, its role is checked at a short interval. */
+    private static final long PROMOTION_MILLIS = 500;
+
+    private static final long RECHECK_MILLIS = 5;
+
     /** The forwarder rests once nothing has happened for this long. It then polls only in case it has missed an event. */
     private static final long ALERT_MILLIS = 3000;
 
@@ -77,6 +82,8 @@ public final class Forwarder {
     private long polledMillis = alertMillis;
     private long checkedMillis = alertMillis;
     private long nextWarningMillis = nowMillis();
+    private long switchedMillis;
+    private boolean rechecking;
     private boolean closing;
 
     /** Starts polling the sentinels. */
@@ -278,6 +285,7 @@ public final class Forwarder {
         master = new RoleCheck(link, log);
         wake();
         obstacle = NO_REPLY;
+        switchedMillis = nowMillis();
         shortage.end();
         relays.forEach(Relay::retire);
         queue.addAll(waiting);
@@ -293,12 +301,24 @@ public final class Forwarder {
                 if (!problem.isEmpty()) {
                     wake();
                 }
+                if (!problem.isEmpty() && !rechecking && nowMillis() - switchedMillis < PROMOTION_MILLIS) {
+                    rechecking = true;
+                    vertx.setTimer(RECHECK_MILLIS, _ -> recheck());
+                }
                 if (problem.equals(RoleCheck.DEMOTED)) {
                     relays.forEach(Relay::retire);
                 }
                 admit();
             }
         });
+    }
+
+    private void recheck() {
+        rechecking = false;
+        RoleCheck target = master;
+        if (target != null && !closing) {
+            check(target);
+        }
     }
 
     private void admit() {

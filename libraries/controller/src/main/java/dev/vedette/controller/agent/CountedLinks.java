@@ -63,6 +63,10 @@ public final class CountedLinks {
      * @param acked the offset is 0 until the first acknowledgement
      */
     public void progressed(long clientId, CopyIdentity replica, boolean online, Mark acked) {
+        if (!replica.member() && !nonMembers.containsKey(clientId) && refusal(replica) == null) {
+            // The set may list a copy that has had no member's link in this epoch, such as a stopping former master.
+            stopAwaiting(new Copy(replica.nodeId(), replica.copyId()));
+        }
         Copy copy = (replica.member() ? copies : nonMembers)
                 .computeIfAbsent(
                         clientId, _ -> new Copy(replica.nodeId(), online ? replica.copyId() : replica.nextCopyId()));
@@ -97,7 +101,13 @@ public final class CountedLinks {
         nonMembers.remove(clientId);
         unpromotable.remove(clientId);
         Copy copy = copies.remove(clientId);
-        if (copy != null && !copies.containsValue(copy)) {
+        if (copy != null) {
+            stopAwaiting(copy);
+        }
+    }
+
+    private void stopAwaiting(Copy copy) {
+        if (!copies.containsValue(copy)) {
             driver.step(new QuorumEvent.LinkClosed(copy));
         }
     }

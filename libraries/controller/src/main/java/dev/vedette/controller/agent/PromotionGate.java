@@ -10,6 +10,7 @@ import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This adds no state to the protocol: the result is the same as if the map had arrived later, and the former master's stream earlier.
  */
 final class PromotionGate {
+    /** A master that has sent nothing for longer may be lost. Its host is declared lost only after this time. */
+    private static final long STREAMING_MS = 250;
 
     private record Pending(long epoch, CatchUp catchUp) {}
 
@@ -54,10 +57,14 @@ final class PromotionGate {
         }
         if (pending != null) {
             delayed.add(map);
-        } else if (was != null && shard != null && shouldCatchUp(map, was, shard)) {
-            begin(map, was, shard);
-        } else {
+            return;
+        }
+        List<CatchUp.Source> sources =
+                was != null && shard != null && shouldCatchUp(map, was, shard) ? sources(map, was, shard) : List.of();
+        if (shard == null || sources.isEmpty()) {
             driver.step(new QuorumEvent.MapReceived(map));
+        } else {
+            begin(map, shard, sources);
         }
     }
 
@@ -70,17 +77,23 @@ final class PromotionGate {
                 && was.id().equals(shard.id())
                 && !forced
                 && !map.released()
-                && !map.replicasOf(shard).isEmpty()
                 && driver.isStarted()
                 && !store.condition().loading()
                 && store.condition().offset() > 0;
     }
 
-    private void begin(ClusterMap map, Shard was, Shard shard) {
-        Siblings siblings = store.replication().siblings();
-        List<CatchUp.Source> sources = map.replicasOf(shard).stream()
-                .map(node -> source(node, was, shard))
+    /** With a write quorum, a server that is probably down has no confirmed write to add, so no client waits for it. */
+    private List<CatchUp.Source> sources(ClusterMap map, Shard was, Shard shard) {
+        return map.replicasOf(shard).stream()
+                .flatMap(node -> Stream.of(source(node, was, shard))
+                        .filter(source -> source.probablyUp()
+                                || shard.phase() != Shard.Phase.ENFORCED
+                                || shard.inSyncCopyOf(node.id()) != null))
                 .toList();
+    }
+
+    private void begin(ClusterMap map, Shard shard, List<CatchUp.Source> sources) {
+        Siblings siblings = store.replication().siblings();
         driver.preparePromotion();
         siblings.postponeCommands(true);
         CatchUp.Start start = new CatchUp.Start(map.clusterId(), shard.epoch(), store.replid(), store.offset());
@@ -98,7 +111,7 @@ final class PromotionGate {
             return new CatchUp.Source(address, member && !node.failed(), false);
         }
         boolean linked = store.condition().linked();
-        boolean streaming = linked && replication.siblings().masterIdleMs() < CatchUp.QUERY_LIMIT_MS;
+        boolean streaming = linked && replication.siblings().masterIdleMs() < STREAMING_MS;
         return new CatchUp.Source(address, streaming, linked);
     }
 

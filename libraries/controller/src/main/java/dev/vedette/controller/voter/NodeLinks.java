@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** A voter's links to the data nodes, by address. Each long-polls its node's report and delivers maps. */
 public final class NodeLinks {
     private static final long RECONNECT_MS = 100;
+
+    /** The first attempts come sooner, because a refused one shows that the process has exited. */
+    private static final long FIRST_RECONNECT_MS = 5;
+
     private static final long REPEAT_PUT_MS = 250;
 
     /** The retry interval for a node that replies with an error, as Redis does. */
@@ -131,6 +135,7 @@ public final class NodeLinks {
         private @Nullable Throwable pollFailure;
         private @Nullable String refusal;
         private long repliedMs;
+        private long reconnectMs = RECONNECT_MS;
         private boolean hasReplied;
         private boolean putting;
         private boolean closed;
@@ -188,12 +193,13 @@ public final class NodeLinks {
                         poll();
                     }
                 } else {
-                    if (last != null) {
+                    if (reconnectMs < RECONNECT_MS) {
                         controller.schedule();
                     }
                     last = null;
                     refused(result.cause() instanceof Transport.Refused refused ? refused.getMessage() : null);
-                    platform.after(refusal == null ? RECONNECT_MS : REFUSED_RETRY_MS, this::poll);
+                    platform.after(refusal == null ? reconnectMs : REFUSED_RETRY_MS, this::poll);
+                    reconnectMs = Math.min(2 * reconnectMs, RECONNECT_MS);
                 }
                 pollFailure = result.cause();
             });
@@ -208,6 +214,7 @@ public final class NodeLinks {
             }
             repliedMs = platform.nowMs();
             hasReplied = true;
+            reconnectMs = FIRST_RECONNECT_MS;
             if (order > 0) {
                 controller.schedule();
             }

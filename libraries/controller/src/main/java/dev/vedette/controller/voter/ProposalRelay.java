@@ -18,6 +18,7 @@ final class ProposalRelay {
     static final long REPEAT_MS = 300;
 
     private final Map<MapChange, Long> dueMs = new HashMap<>();
+    private boolean wasLeading;
 
     /**
      * Returns the changes to submit now. Call after each report and each map, and periodically.
@@ -25,7 +26,8 @@ final class ProposalRelay {
      * @param open all changes that are currently wanted
      */
     List<MapChange> due(Collection<MapChange> open, ClusterMap map, boolean leading, long nowMs) {
-        dueMs.keySet().retainAll(open);
+        dueMs.keySet().retainAll(leading && !wasLeading ? List.of() : open);
+        wasLeading = leading;
         List<MapChange> due = new ArrayList<>();
         for (MapChange change : open) {
             // A change that this map refuses or already shows would only lengthen the log.

@@ -29,6 +29,12 @@ class ProposalRelayTest {
     }
 
     @Test
+    void aNewLeaderSubmitsAtOnceWhatItHadPostponed() {
+        assertEquals(List.of(), relay.due(open, map, false, 0));
+        assertEquals(open, relay.due(open, map, true, 1));
+    }
+
+    @Test
     void aFollowerSubmitsOnlyAChangeThatStaysOpen() {
         assertEquals(List.of(), relay.due(open, map, false, 0));
         assertEquals(open, relay.due(open, map, false, ProposalRelay.FOLLOWER_DELAY_MS));
