@@ -38,6 +38,7 @@ from fixture.waiting import Unmet
 
 PEER = os.environ.get("PEER") or "redis-server"
 RELEASED = vedette(Path(os.environ.get("RELEASED_HOME", "")).resolve())
+DOWN_AFTER_MS = 2000
 QUORUM = Layout(vedette(), quorum=True)
 KINDS = {"redis": Layout(Program("Redis", PEER)),
          "quorum": QUORUM,
@@ -63,7 +64,7 @@ def deploy(layout: Layout, network: Namespaces) -> Replicated:
 
 def run_kind(kind: str, options: argparse.Namespace) -> dict[str, Totals]:
     """Runs all rounds on one deployment, which is replaced only after an incomplete round."""
-    layout = replace(KINDS[kind], down_after_ms=options.down_after)
+    layout = replace(KINDS[kind], down_after_ms=options.down_after or (None if KINDS[kind].nodes else DOWN_AFTER_MS))
     if options.fsync_delay:
         layout = replace(layout, directives=[*layout.directives, "appendonly yes", "appendfsync always"])
     results = {name: Totals() for name in options.cases if applies(name, kind)}
@@ -132,7 +133,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--first-round", type=int, default=1, help="a round's number selects its shard and the variant of its fault")
     parser.add_argument("--rate", type=float, default=200, help="operations per second of all clients; default: %(default)s")
     parser.add_argument("--pause", type=float, default=60, metavar="SECONDS", help="length of a process pause; default: %(default)s")
-    parser.add_argument("--down-after", type=int, default=2000, metavar="MS", help="failure detection time; default: %(default)s")
+    parser.add_argument("--down-after", type=int, metavar="MS", help=f"failure detection time; default: {DOWN_AFTER_MS}, and for nodes their own")
     parser.add_argument("--seconds", type=float, default=0, help="the minimum length of a round; by default it ends with the recovery")
     parser.add_argument("--fsync-delay", type=int, default=0, choices=range(1000), metavar="MS",
                         help="use appendfsync always, and delay every fsync; needs cc")
@@ -146,7 +147,7 @@ def parse_options() -> argparse.Namespace:
         parser.error("the kind mixed needs RELEASED_HOME")
     if "redis" in options.kinds and not shutil.which(PEER):
         parser.error(f"the kind redis needs {PEER}")
-    if min(options.rounds, options.rate, options.pause, options.down_after) <= 0:
+    if min(options.rounds, options.rate, options.pause) <= 0 or (options.down_after is not None and options.down_after <= 0):
         parser.error("--rounds, --rate, --pause and --down-after must be positive")
     if not any(applies(case, kind) for case in options.cases for kind in options.kinds):
         parser.error("none of these cases applies to these kinds")

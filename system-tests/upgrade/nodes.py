@@ -23,7 +23,7 @@ SETTING = ["maxmemory-samples", "7"]
 
 class Scenario(NodeGroup):
     def __init__(self, old: Path) -> None:
-        layout = Layout(vedette(old), quorum=True, nodes=True, down_after_ms=3000, password=PASSWORD)
+        layout = Layout(vedette(old), quorum=True, nodes=True, down_after_ms=None, password=PASSWORD)
         super().__init__(layout, LoopbackHosts())
         self.old = old
         self.password_file = self.write_password("password", PASSWORD)

@@ -72,7 +72,8 @@ server:
 sentinel:
   replicas: 3
   masterName: mymaster
-  downAfterMilliseconds: 5000
+  # By default, nodes replace a lost master within a second, and separate sentinels wait 5000 ms.
+  downAfterMilliseconds: null
   resources:
     requests: {cpu: 100m, memory: 384Mi}
     limits: {memory: 384Mi}

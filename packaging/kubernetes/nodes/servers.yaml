@@ -92,7 +92,7 @@ spec:
             - --peers=vedette-0.vedette.$(NAMESPACE).svc.cluster.local,vedette-1.vedette.$(NAMESPACE).svc.cluster.local,vedette-2.vedette.$(NAMESPACE).svc.cluster.local,$(NAME)
             - --instance-id=$(POD_UID)
             - --master-name=mymaster
-            - --down-after-milliseconds=5000
+            - --down-after-milliseconds=auto
             - --availability-zone=$(ZONE)
             - --include=/config/redis.conf
             - --dir=/data

@@ -23,7 +23,7 @@ address while DNS caches still have the previous one.
     - --peers={{ include "vedette.nodeHosts" (list . 3) | replace " " "," }},$(NAME)
     - --instance-id=$(POD_UID)
     - --master-name={{ .Values.sentinel.masterName }}
-    - --down-after-milliseconds={{ int .Values.sentinel.downAfterMilliseconds }}
+    - --down-after-milliseconds={{ int .Values.sentinel.downAfterMilliseconds | default "auto" }}
     - {{ if (.Values.zone).nodeLabel }}--include=$(ZONE_FILE).conf{{ else }}--availability-zone=$(ZONE){{ end }}
     - --include=/config/redis.conf
     - --dir=/data
@@ -90,7 +90,7 @@ address while DNS caches still have the previous one.
     # A longer timeout would keep an unresponsive node in the Service for longer than a failing one.
     timeoutSeconds: 3
     # Longer than a failover, during which all nodes fail this check and let new connections wait.
-    failureThreshold: {{ add 4 (div (int .Values.sentinel.downAfterMilliseconds) 3000) }}
+    failureThreshold: {{ add 4 (div (int .Values.sentinel.downAfterMilliseconds | default 5000) 3000) }}
   lifecycle:
     preStop:
       exec: {command: [vedette-member, await-peers]}

@@ -66,7 +66,7 @@ spec:
         {{- if eq (include "vedette.mode" .) "quorum" }}
         - {name: MUST_VOTE, value: "yes"}
         {{- end }}
-        - {name: DOWN_AFTER_MILLISECONDS, value: "{{ int .Values.sentinel.downAfterMilliseconds }}"}
+        - {name: DOWN_AFTER_MILLISECONDS, value: "{{ int .Values.sentinel.downAfterMilliseconds | default 5000 }}"}
         # The initial master. After that, the sentinels track the current one.
         - {name: FIRST_MASTER, value: "{{ include "vedette.hosts" (list $servers 1) }}"}
       ports:

@@ -86,11 +86,20 @@ final class NodeFlags {
     @Option(
             names = "--down-after-milliseconds",
             paramLabel = "MS",
+            converter = MillisOrAuto.class,
             description =
-                    "How long a master may be unresponsive before a failover. Default: the last value, at first 5000. Without"
-                            + " this flag, a master whose process has ended is replaced at once.")
+                    "How long a master may be unresponsive before a failover. With 'auto', a master whose process has ended is"
+                            + " replaced at once, a lost host after about half a second, and a master that cannot serve after"
+                            + " 5000. Default: the last value, at first 'auto'.")
     @Nullable
     Long downAfterMillis;
+
+    static final class MillisOrAuto implements picocli.CommandLine.ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return text.equals("auto") ? NodeOptions.AUTO : Long.parseLong(text);
+        }
+    }
 
     @Option(
             names = "--requirepass-file",
@@ -132,7 +141,8 @@ final class NodeFlags {
     NodeOptions options(List<String> bindAddresses, Set<String> flagged) throws IOException {
         if (masterPort < 0 || sentinelPort < 1 || Math.max(masterPort, sentinelPort) > PORT_MAX) {
             throw new IOException("--master-port and --sentinel-port must be port numbers.");
-        } else if (masterWaitMillis <= 0 || downAfterMillis != null && downAfterMillis <= 0) {
+        } else if (masterWaitMillis <= 0
+                || downAfterMillis != null && downAfterMillis <= 0 && downAfterMillis != NodeOptions.AUTO) {
             throw new IOException("--master-wait-milliseconds and --down-after-milliseconds must be positive.");
         } else if (!masterName.matches("[\\w.-]+")) {
             throw new IOException("--master-name may have only letters, digits, dots, hyphens and underscores.");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.api.Role;
+import dev.vedette.node.NodeOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,13 @@ class NodeArgumentsTest {
                     assertEquals(role, parsed.console.access.options(null).anonymous());
                     assertEquals(List.of("--port", "1"), parsed.ofServer);
                 });
+    }
+
+    @Test
+    void theFailureTimeoutIsANumberOrAuto() {
+        assertEquals(2000, parse("--down-after-milliseconds 2000").flags.downAfterMillis);
+        assertEquals(NodeOptions.AUTO, parse("--down-after-milliseconds auto").flags.downAfterMillis);
+        assertThrows(ParameterException.class, () -> parse("--down-after-milliseconds soon"));
     }
 
     @Test

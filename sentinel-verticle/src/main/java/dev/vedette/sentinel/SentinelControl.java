@@ -49,10 +49,10 @@ public final class SentinelControl {
     /**
      * Subscribes a node to its group. Call it on the sentinel's event loop, once the sentinel monitors the master.
      *
-     * @param defaultMs the value of {@code down-after-milliseconds} that no operator has chosen, or -1
+     * @param earlyVerdicts false if the command line sets {@code down-after-milliseconds}
      */
-    public GroupMap subscribe(String name, GroupMap.Subscriber node, long defaultMs) {
-        return quorum.subscribe(Objects.requireNonNull(runtime.state().masters().get(name), name), node, defaultMs);
+    public GroupMap subscribe(String name, GroupMap.Subscriber node, boolean earlyVerdicts) {
+        return quorum.subscribe(Objects.requireNonNull(runtime.state().masters().get(name), name), node, earlyVerdicts);
     }
 
     /** Returns whether the master's group needs this sentinel as a voter, and has not added it yet. */

@@ -42,9 +42,13 @@ public final class ConsensusMember implements Log {
 
     private static final long MAINTENANCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How long the status keeps the former leader once an election has begun. Commands then wait for a quick one, and are not refused. */
+    private static final long SUCCESSION_NS = TimeUnit.MILLISECONDS.toNanos(1500);
+
     private final Context context;
     private final Path directory;
     private final long requestTimeoutMs;
+    private final boolean hasShortTimeout;
     private final Peers peers;
     private final Workers workers;
     private final SlowRequests slowRequests;
@@ -67,6 +71,11 @@ public final class ConsensusMember implements Log {
     /** The term in which a follower has missed this leader's heartbeats. */
     private long challengedTerm = -1;
 
+    private long campaignTerm;
+
+    /** When Ratis last knew its leader. */
+    private long ledNs;
+
     private @Nullable Voter lastContact;
     private boolean restarting;
     private boolean recordingVoters;
@@ -82,6 +91,7 @@ public final class ConsensusMember implements Log {
         this.context = context;
         this.directory = directory;
         requestTimeoutMs = Math.max(3_000, 6 * electionTimeoutMs);
+        hasShortTimeout = electionTimeoutMs <= ElectionTimeout.SHORT_MS;
         peers = new Peers(context, carrier, this::self);
         workers = new Workers(context);
         slowRequests = new SlowRequests(context.owner());
@@ -188,9 +198,27 @@ public final class ConsensusMember implements Log {
         RaftReplica replica = lifecycle.state().replica();
         return replica == null || status.role() != Role.LEADER
                 ? Future.succeededFuture()
-                : workers.await(replica::transferLeadership)
+                : Future.succeededFuture(replica).map(RaftReplica::lastToReply).compose(this::transferLeadership);
+    }
+
+    @Override
+    public Future<Void> transferLeadership(String voterId) {
+        RaftReplica replica = lifecycle.state().replica();
+        return replica == null
+                ? Future.failedFuture(new ConsensusException("this process is not a voter"))
+                : workers.await(() -> replica.transferLeadership(voterId))
                         .andThen(_ -> refresh())
                         .mapEmpty();
+    }
+
+    /** A longer election timeout than the default is the operator's choice, and keeps its meaning. */
+    @Override
+    public void campaign(long term) {
+        RaftReplica replica = lifecycle.state().replica();
+        if (replica != null && suspension == null && term > campaignTerm && hasShortTimeout) {
+            campaignTerm = term;
+            var _ = workers.run(() -> replica.campaign(term));
+        }
     }
 
     @Override
@@ -397,6 +425,11 @@ public final class ConsensusMember implements Log {
         }
         VoterStatus raw = replica.status();
         Voter leader = raw.leader();
+        if (leader != null) {
+            ledNs = System.nanoTime();
+        } else if (status.leader() != null && raw.term() > status.term() && System.nanoTime() - ledNs < SUCCESSION_NS) {
+            return new VoterStatus(Role.FOLLOWER, status.leader(), status.term(), status.voters(), Map.of(), null);
+        }
         return new VoterStatus(
                 raw.role(),
                 leader == null ? null : peers.locate(leader),

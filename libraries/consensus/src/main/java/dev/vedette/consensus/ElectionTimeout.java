@@ -17,7 +17,7 @@ final class ElectionTimeout {
     private static final int IGNORED_GAPS = 2;
 
     /** The default. A leader with a longer timeout must assume that its followers have this one. */
-    private static final long SHORT_MS = 500;
+    static final long SHORT_MS = 500;
 
     private final long configuredMs;
     private final LongSupplier clockMs;

@@ -24,6 +24,7 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -39,9 +40,11 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /** One running Ratis server. Thread-safe. Methods block unless they only return state. */
@@ -337,18 +340,38 @@ final class RaftReplica implements CarrierRpc.Candidate {
      * that concurrent requests wait for, which deadlocks.
      */
     private CompletableFuture<Buffer> handOver() throws IOException {
-        return transferLeadership().handle((_, _) -> {
+        return transferLeadership(lastToReply()).handle((_, _) -> {
             throw new ConsensusException("it must hand over its leadership first");
         });
     }
 
-    /** Makes the other voter that has replied last the leader, without an election timeout. */
-    CompletableFuture<Buffer> transferLeadership() throws IOException {
-        String successor = voters().stream()
+    /** Returns the id of the other voter that has replied last to this leader. */
+    String lastToReply() {
+        return voters().stream()
                 .map(Voter::id)
                 .filter(id -> !id.equals(server.getId().toString()))
                 .min(Comparator.comparingLong(transport::sinceLastReplyMs))
                 .orElseThrow(() -> new ConsensusException("there is no other voter"));
+    }
+
+    /** Starts an election as if the leader of this term had passed its leadership to this voter. Ratis ignores that in any other term. */
+    void campaign(long term) throws IOException {
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+        if (leader != null && last != null && last.getTerm() == term) {
+            var request = StartLeaderElectionRequestProto.newBuilder()
+                    .setServerRequest(RaftRpcRequestProto.newBuilder()
+                            .setRequestorId(leader.toByteString())
+                            .setReplyId(server.getId().toByteString())
+                            .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group)))
+                    .setLeaderLastEntry(last.toProto());
+            var _ = handle(
+                    Envelope.Kind.START_ELECTION, Buffer.buffer(request.build().toByteArray()));
+        }
+    }
+
+    /** Makes another voter the leader, without an election timeout. */
+    CompletableFuture<Buffer> transferLeadership(String successor) throws IOException {
         RaftPeerId next = RaftPeerId.valueOf(successor);
         var request = new TransferLeadershipRequest(
                 clientId, server.getId(), group, callIds.incrementAndGet(), next, 2 * timeout.millis());

@@ -125,6 +125,29 @@ class ConsensusMemberIT {
     }
 
     @Test
+    void aChosenVoterTakesOverByATransferOrByItsCampaign() {
+        group.found("a", "b", "c");
+        String first = group.leader("a", "b", "c");
+        String second = TestGroup.others(first).getFirst();
+        String secondId = group.self(second).id();
+        group.call(
+                first,
+                member -> member.transferLeadership(secondId).otherwiseEmpty().map(true));
+        group.leader(second);
+        group.commit(second, addSlot(0));
+        group.awaitSlots(first, SlotSet.of(0, 0));
+
+        // The leader still sends heartbeats, so no timeout can explain this election.
+        long term = group.status(first).term();
+        group.call(first, member -> Future.succeededFuture(true).onSuccess(_ -> member.campaign(term)));
+        group.leader(first);
+        group.commit(first, addSlot(1));
+        group.call(second, member -> Future.succeededFuture(true).onSuccess(_ -> member.campaign(term)));
+        group.commit(second, addSlot(2));
+        assertEquals(Role.LEADER, group.status(first).role(), "a campaign against a former leader is ignored");
+    }
+
+    @Test
     void growsFromOneVoterAndRemovesItsLeader() {
         group.found("a");
         group.commit("a", addSlot(0));

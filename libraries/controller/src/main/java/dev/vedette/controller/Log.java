@@ -48,6 +48,12 @@ public interface Log {
     /** Adds a spare, removes a voter, or does both in one step. Idempotent. The map's voters follow shortly afterwards. */
     Future<Void> changeVoters(@Nullable Voter add, @Nullable String removeId);
 
+    /** Starts an election without a timeout or a pre-vote. Does nothing unless this voter still follows the leader of this term. */
+    void campaign(long term);
+
+    /** Makes another voter the leader. Fails on a follower. */
+    Future<Void> transferLeadership(String voterId);
+
     /** Stops leading and voting without touching the disk, and shows the reason in the status. Null resumes voting. */
     void suspend(@Nullable String reason);
 

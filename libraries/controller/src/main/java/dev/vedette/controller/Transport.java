@@ -10,8 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Requests to other processes, by {@code host:port}. A request may be lost or repeated. Every future completes. */
 public interface Transport {
-    /** A kind of request between controllers. The request and the reply are records. */
-    record Topic<Q, R>(String name, Class<Q> request, Class<R> reply) {}
+    /**
+     * A kind of request between controllers. The request and the reply are records.
+     *
+     * @param direct true to use only a connection of its own, so that the request fails as soon as that closes
+     */
+    record Topic<Q, R>(String name, Class<Q> request, Class<R> reply, boolean direct) {
+        public Topic(String name, Class<Q> request, Class<R> reply) {
+            this(name, request, reply, false);
+        }
+    }
 
     /** A request or reply without content. */
     record Empty() {}
@@ -52,6 +60,9 @@ public interface Transport {
     NodeChannel connect(String address);
 
     <Q, R> Future<R> request(String address, Topic<Q, R> topic, Q request);
+
+    /** Succeeds if a TCP connection can be opened. The kernel accepts one for a paused process too. */
+    Future<Void> probePort(String address);
 
     /** Registers a topic's handler, which also receives the sender's IP address. */
     <Q, R> void serve(Topic<Q, R> topic, BiFunction<Q, String, Future<R>> handler);

@@ -233,9 +233,10 @@ public final class GroupNode {
         SentinelAssembly sentinel = startSentinel(host);
         SentinelControl control = sentinel.control();
         parts.attach(control);
-        long defaultMillis = options.downAfterMillis() == null ? SentinelFile.DOWN_AFTER_MILLIS : -1;
+        boolean earlyVerdicts =
+                Objects.requireNonNullElse(options.downAfterMillis(), NodeOptions.AUTO) == NodeOptions.AUTO;
         GroupMap map = onLoop(() -> Future.succeededFuture(
-                follower.follow(node -> control.subscribe(options.masterName(), node, defaultMillis))));
+                follower.follow(node -> control.subscribe(options.masterName(), node, earlyVerdicts))));
         stopServer = _ -> plannedStop(control).run(null);
         member.onSuccess(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
                 .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the Hazelcast cluster", failure));

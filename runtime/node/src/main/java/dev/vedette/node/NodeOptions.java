@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The options of {@code vedette node} that are not directives.
  *
  * @param masterPort 0 for none
- * @param downAfterMillis null to keep the sentinel's stored value
+ * @param downAfterMillis null to keep the sentinel's stored value, or {@link #AUTO}
  * @param instanceId identifies this instance of the host, or null
  * @param flagged the directives on the command line
  */
@@ -22,6 +22,8 @@ public record NodeOptions(
         @Nullable Long downAfterMillis,
         @Nullable String instanceId,
         Set<String> flagged) {
+    /** Restores the default detection of failures. */
+    public static final long AUTO = Long.MIN_VALUE;
 
     /** Returns the addresses of the node on a host. All nodes use the same ports. */
     Group.Member member(String host, boolean isWitness, int serverPort) {

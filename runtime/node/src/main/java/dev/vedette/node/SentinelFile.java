@@ -2,6 +2,7 @@ package dev.vedette.node;
 
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.controller.group.GroupView;
+import dev.vedette.controller.group.LostHosts;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.config.ConfigError;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 /** Generates the sentinel.conf of a node. All methods block, and the sentinel must be stopped. */
 final class SentinelFile {
 
-    static final long DOWN_AFTER_MILLIS = 5000;
     private static final long FAILOVER_TIMEOUT_MILLIS = 30_000;
 
     /** The server's directives that its sentinel shares. */
@@ -76,7 +76,7 @@ final class SentinelFile {
         List<String> lines = new ArrayList<>(List.of(new ConfigFile(path).read().strip()));
         lines.add(line("sentinel myid", memberId));
         lines.add(ofMaster("monitor", master.host(), master.port(), view.quorum()));
-        lines.add(ofMaster("down-after-milliseconds", DOWN_AFTER_MILLIS));
+        lines.add(ofMaster("down-after-milliseconds", LostHosts.DEFAULT_DOWN_AFTER_MS));
         lines.add(ofMaster("failover-timeout", FAILOVER_TIMEOUT_MILLIS));
         lines.add(ofMaster("config-epoch", view.epoch()));
         view.servers().stream()
@@ -122,6 +122,7 @@ final class SentinelFile {
                     .ifPresent(text -> lines.add(ofMaster("auth-pass", text)));
             Optional.ofNullable(access.serverLogin().user()).ifPresent(user -> lines.add(ofMaster("auth-user", user)));
             Optional.ofNullable(options.downAfterMillis())
+                    .map(millis -> millis == NodeOptions.AUTO ? LostHosts.DEFAULT_DOWN_AFTER_MS : millis)
                     .ifPresent(millis -> lines.add(ofMaster("down-after-milliseconds", millis)));
         }
         List<String> passwords =

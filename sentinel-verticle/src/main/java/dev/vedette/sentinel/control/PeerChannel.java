@@ -2,6 +2,7 @@ package dev.vedette.sentinel.control;
 
 import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
 import dev.vedette.controller.Transport;
 import dev.vedette.net.FailureClock;
@@ -67,6 +68,7 @@ public final class PeerChannel {
 
     private final Vertx vertx;
     private final Client client;
+    private final Client plainClient;
 
     private final Supplier<List<List<String>>> handshake;
 
@@ -86,17 +88,24 @@ public final class PeerChannel {
             Supplier<@Nullable Encryption> encryption,
             Supplier<List<List<String>>> handshake) {
         this.vertx = vertx;
-        this.client = new Client(
-                vertx,
-                ClientOptions.connectingWithin(CONNECT_TIMEOUT_MS)
-                        .withSourceAddress(bindSourceAddress.orElse(null))
-                        .withEncryption(encryption));
+        ClientOptions plain =
+                ClientOptions.connectingWithin(CONNECT_TIMEOUT_MS).withSourceAddress(bindSourceAddress.orElse(null));
+        this.client = new Client(vertx, plain.withEncryption(encryption));
+        this.plainClient = new Client(vertx, plain);
         this.handshake = handshake;
     }
 
     /** Returns a new pool of connections to a voter or a data node. */
     CommandPool poolTo(HostPort to, Supplier<List<List<String>>> login) {
         return new CommandPool(vertx, () -> client.connect(Endpoint.of(to.host(), to.port())), login);
+    }
+
+    /** Opens and closes a TCP connection, without a TLS handshake. */
+    Future<Void> probePort(HostPort to) {
+        return plainClient
+                .connect(Endpoint.of(to.host(), to.port()))
+                .onSuccess(Connection::close)
+                .mapEmpty();
     }
 
     /** Adds the event bus as a carrier, and closes the one used so far. */
@@ -207,6 +216,7 @@ public final class PeerChannel {
         closed = true;
         List.copyOf(routes.values()).forEach(route -> route.direct.close());
         client.close();
+        plainClient.close();
         if (bus != null) {
             bus.close();
         }

@@ -60,13 +60,19 @@ public final class RespTransport implements Transport {
 
     @Override
     public <Q, R> Future<R> request(String address, Topic<Q, R> topic, Q request) {
-        return channel.request(HostPort.parse(address), routes.busName(address), topic.name(), encode(request))
+        String busName = topic.direct() ? null : routes.busName(address);
+        return channel.request(HostPort.parse(address), busName, topic.name(), encode(request))
                 .map(reply -> MapJson.read(reply.toString(), topic.reply()))
                 .recover(failure -> {
                     String text = String.valueOf(failure.getMessage());
                     return Future.failedFuture(
                             text.matches("(NOAUTH|WRONGPASS|NOPERM|DENIED) .*") ? new Refused(text) : failure);
                 });
+    }
+
+    @Override
+    public Future<Void> probePort(String address) {
+        return channel.probePort(HostPort.parse(address));
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.vedette.controller.group.GroupMode;
 import dev.vedette.controller.group.KnownMaps;
 import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.controller.voter.Controller;
-import dev.vedette.controller.voter.NodeLinks;
 import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.decide.Address;
@@ -47,9 +46,6 @@ final class GroupViews {
     private boolean masterAwaitsGroup;
 
     private @Nullable ClusterMap viewed;
-
-    /** While {@code down-after-milliseconds} has this value, it applies only to a master that may still be running. */
-    long patienceMs = -1;
 
     GroupViews(Environment environment, Master master, GroupMode mode) {
         this.environment = environment;
@@ -196,14 +192,7 @@ final class GroupViews {
                         report,
                         controller.ageMs(rules.shard()),
                         master().settings().downAfterMs());
-        NodeLinks.Link link = leader == null ? null : controller.nodes.link(polled(leader));
-        // With a write quorum, a needless failover loses nothing, so a node need not wait for its master to restart.
-        if (link != null
-                && link.hasExited()
-                && rules.isEnforced()
-                && master().settings().downAfterMs() == patienceMs) {
-            fault = "has exited: its port refuses connections";
-        }
+        String early = leader == null ? null : mode.hosts.masterFault(controller.nodes.link(polled(leader)));
         PeerStatus peer = map.released() ? null : mode.leadingPeer(map);
         boolean leading = controller.isLeading();
         String leaderId = leading ? environment.state().get().myId() : peer == null ? null : peer.runId();
@@ -216,7 +205,7 @@ final class GroupViews {
                 epoch,
                 List.copyOf(listed),
                 promotable,
-                fault,
+                early != null ? early : fault,
                 report != null);
     }
 

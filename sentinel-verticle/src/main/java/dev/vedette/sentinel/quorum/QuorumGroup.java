@@ -214,6 +214,11 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     }
 
     @Override
+    public long expectedPauseMs() {
+        return ExpectedPause.millis();
+    }
+
+    @Override
     public String zone() {
         return environment.zone();
     }

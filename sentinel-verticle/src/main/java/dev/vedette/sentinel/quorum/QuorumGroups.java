@@ -5,6 +5,7 @@ import dev.vedette.controller.group.GroupCommands;
 import dev.vedette.controller.group.GroupMap;
 import dev.vedette.controller.group.GroupMode;
 import dev.vedette.controller.group.GroupPeers;
+import dev.vedette.controller.group.LostHosts;
 import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.info.InfoFields;
@@ -184,10 +185,12 @@ public final class QuorumGroups {
                                 || address.equals(group.views.locate(server))));
     }
 
-    /** See {@link GroupMode#subscribe}. While {@code down-after-milliseconds} is {@code defaultMs}, a master that has exited is replaced at once. */
-    public GroupMap subscribe(Master master, GroupMap.Subscriber node, long defaultMs) {
+    /** See {@link GroupMode#subscribe}. {@code earlyVerdicts} enables the {@link LostHosts}. */
+    public GroupMap subscribe(Master master, GroupMap.Subscriber node, boolean earlyVerdicts) {
         QuorumGroup group = groupOf(master);
-        group.views.patienceMs = defaultMs;
+        if (earlyVerdicts) {
+            group.mode.hosts.enable();
+        }
         GroupMap map = group.mode.subscribe(node);
         group.views.publish();
         return map;

@@ -14,6 +14,7 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.Group;
 import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import io.vertx.core.Future;
 import java.lang.System.Logger.Level;
@@ -46,6 +47,7 @@ public final class GroupMode implements Mode {
 
     public final Controller controller;
     public final GroupCommands commands;
+    public final LostHosts hosts;
 
     final String name;
     final Monitor monitor;
@@ -54,6 +56,7 @@ public final class GroupMode implements Mode {
     private final Platform platform;
     private final Log log;
     private final GroupPeers peers;
+    private final RaftLeadership leadership;
     private final GroupMembers members = new GroupMembers(this);
 
     /** The steps that are in progress or waiting for their retry. */
@@ -88,6 +91,8 @@ public final class GroupMode implements Mode {
         controller = new Controller(process, log, transport, this);
         platform = controller.platform;
         commands = new GroupCommands(this, controller);
+        hosts = new LostHosts(this, transport);
+        leadership = new RaftLeadership(this);
         peers = new GroupPeers(platform, transport, name, wallMs, this::statusReceived);
         file = new FileSaver(platform, path::toString, () -> {
             GroupFile contents = new GroupFile(address, maps);
@@ -111,6 +116,18 @@ public final class GroupMode implements Mode {
     /** Returns the group of nodes, which has no members outside one. */
     public Group group() {
         return members.group();
+    }
+
+    /** Returns the address of the voter on a server's host, or null outside a group of nodes. */
+    @Nullable
+    String hostOf(ClusterMap map, String nodeId) {
+        for (Group.Member member : group().members().values()) {
+            Node server = member.serverIn(map);
+            if (server != null && server.id().equals(nodeId)) {
+                return member.address();
+            }
+        }
+        return null;
     }
 
     /** Returns the stored map of a sentinel that is not running, or null. Blocks. */
@@ -186,7 +203,7 @@ public final class GroupMode implements Mode {
 
     @Override
     public boolean isAtRest() {
-        return steps.isEmpty() && !masterInDoubt;
+        return steps.isEmpty() && !masterInDoubt && hosts.lostTerm() == 0;
     }
 
     @Override
@@ -230,8 +247,14 @@ public final class GroupMode implements Mode {
             found(view);
         }
         save();
+        hosts.update(address);
         if (inherited != null && isActive()) {
-            peers.publish(self(view), view.sentinels(), log.status().voters());
+            PeerStatus self = self(view);
+            peers.publish(self, view.sentinels(), log.status().voters());
+            ClusterMap live = maps.live();
+            if (live != null && controller.hasMajority()) {
+                leadership.review(live, self, hosts.masterHost());
+            }
         }
         monitor.groupChanged();
         members.publish();
@@ -364,6 +387,7 @@ public final class GroupMode implements Mode {
                 view.agreedMaster(),
                 view.currentEpoch(),
                 view.downEpoch(),
+                hosts.lostTerm(),
                 identity.featureLevel(),
                 monitor.zone(),
                 members.status());

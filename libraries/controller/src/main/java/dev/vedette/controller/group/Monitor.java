@@ -52,6 +52,9 @@ public interface Monitor {
     /** Returns the master's {@code down-after-milliseconds}. */
     long downAfterMs();
 
+    /** Returns the longest pause that this process expects from its heap and from the load of its host. */
+    long expectedPauseMs();
+
     /** Returns the sentinel's {@code availability-zone}, or an empty string. */
     String zone();
 

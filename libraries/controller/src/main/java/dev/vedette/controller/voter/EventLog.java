@@ -41,6 +41,11 @@ final class EventLog {
         if (now.term() == was.term() && (before == null) == (leader == null)) {
             return;
         }
+        if (before != null && leader != null) {
+            platform.info("The Raft leader in term " + now.term() + " is " + leader.address() + ", in place of "
+                    + before.address());
+            return;
+        }
         if (before != null && now.role() != VoterStatus.Role.SPARE) {
             electionReason = now.error() != null
                     ? "this voter's disk failed"

@@ -73,7 +73,7 @@ class FoundingRulesTest {
 
         PeerStatus status() {
             return new PeerStatus(
-                    name, name + ":1", name, votesIn, "", maps.accepted(), false, master.at, 0, 0, 0, "", null);
+                    name, name + ":1", name, votesIn, "", maps.accepted(), false, master.at, 0, 0, 0, 0, "", null);
         }
     }
 

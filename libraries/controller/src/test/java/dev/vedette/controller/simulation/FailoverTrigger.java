@@ -22,6 +22,8 @@ final class FailoverTrigger {
         boolean down = master == null
                 ? world.nowMs - upMs > Setup.DOWN_AFTER_MS / 2
                 : rules.fault(master, group.controller.ageMs(rules.shard()), Setup.DOWN_AFTER_MS) != null;
+        String address = rules.map().masterOf(rules.shard()).endpoint().toString();
+        down |= group.hosts.masterFault(group.controller.nodes.link(address)) != null;
         if (down && group.controller.hasMajority() && !rules.candidates().isEmpty()) {
             group.promote(
                     rules.candidates().getFirst().endpoint().toString(),

@@ -76,6 +76,11 @@ final class GroupDeployment extends Deployment {
         }
 
         @Override
+        public long expectedPauseMs() {
+            return 0;
+        }
+
+        @Override
         public String zone() {
             return process.machine.zone;
         }

@@ -1,5 +1,6 @@
 package dev.vedette.controller.simulation;
 
+import dev.vedette.controller.group.LostHosts;
 import dev.vedette.controller.group.Monitor;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Group;
@@ -73,7 +74,12 @@ final class NodeMonitor implements Monitor {
 
     @Override
     public long downAfterMs() {
-        return Setup.DOWN_AFTER_MS;
+        return LostHosts.DEFAULT_DOWN_AFTER_MS;
+    }
+
+    @Override
+    public long expectedPauseMs() {
+        return 0;
     }
 
     @Override

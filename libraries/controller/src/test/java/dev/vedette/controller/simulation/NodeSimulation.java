@@ -54,11 +54,7 @@ public final class NodeSimulation {
     }
 
     void run() {
-        boolean witness = world.chance(30);
-        world.writeQuorum = !witness;
-        List<SimulatedNode> founders = List.of(add(false), add(false), add(witness));
-        founders.forEach(node -> node.peers = hosts(founders));
-        runClients();
+        List<SimulatedNode> founders = addFounders(world.chance(30));
         disturb();
         awaitWhole();
         for (int i = 0; i < 2; i++) {
@@ -81,6 +77,21 @@ public final class NodeSimulation {
             remove(world.any(members));
             awaitWhole();
         }
+    }
+
+    private List<SimulatedNode> addFounders(boolean witness) {
+        world.writeQuorum = !witness;
+        List<SimulatedNode> founders = List.of(add(false), add(false), add(witness));
+        founders.forEach(node -> node.peers = hosts(founders));
+        runClients();
+        return founders;
+    }
+
+    /** Founds a group of three without faults. */
+    void foundQuietly() {
+        addFounders(false);
+        heal();
+        awaitWhole();
     }
 
     private SimulatedNode add(boolean witness) {
@@ -163,7 +174,7 @@ public final class NodeSimulation {
         world.run(8000);
     }
 
-    private void isolate(List<SimulatedNode> side) {
+    void isolate(List<SimulatedNode> side) {
         List<Machine> inside =
                 side.stream().flatMap(node -> node.machines().stream()).toList();
         for (Machine other : world.machines) {
@@ -174,7 +185,7 @@ public final class NodeSimulation {
         }
     }
 
-    private void heal() {
+    void heal() {
         for (Machine machine : world.machines) {
             machine.unreachable.clear();
             machine.disk = Machine.DiskState.WORKING;
@@ -282,7 +293,7 @@ public final class NodeSimulation {
                 "the removed node stays out", () -> String.valueOf(leaving.exit).contains(DirectoryOwner.REMOVED));
     }
 
-    private void awaitWhole() {
+    void awaitWhole() {
         requireMembers();
         long sinceMs = world.nowMs;
         world.require("writes resume", () -> world.ledger.writtenSince(0, sinceMs));

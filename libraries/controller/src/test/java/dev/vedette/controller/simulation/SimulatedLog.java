@@ -234,6 +234,24 @@ final class SimulatedLog implements Log {
     }
 
     @Override
+    public void campaign(long term) {
+        if (raft() != null && isActive()) {
+            raft().elect(this, term);
+        }
+    }
+
+    @Override
+    public Future<Void> transferLeadership(String voterId) {
+        if (status().role() != VoterStatus.Role.LEADER) {
+            return Future.failedFuture("it is not the leader");
+        }
+        raft().voters.stream()
+                .filter(voter -> voter.id().equals(voterId))
+                .forEach(voter -> raft().elect(raft().find(voter), status.term()));
+        return Future.succeededFuture();
+    }
+
+    @Override
     public void suspend(String reason) {
         suspension = reason;
     }

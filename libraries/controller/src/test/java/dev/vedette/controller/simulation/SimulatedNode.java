@@ -184,6 +184,7 @@ final class SimulatedNode implements GroupFollower.Parts {
         monitor = new NodeMonitor(this, state);
         process.group = new GroupMode(
                 process.platform, process.log, process.transport, monitor, "m", MAP, simulation.world.nowMs);
+        process.group.hosts.enable();
         GroupMap map = follower.follow(process.group::subscribe);
         start.await()
                 .onComplete(

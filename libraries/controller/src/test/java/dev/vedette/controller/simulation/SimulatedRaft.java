@@ -141,7 +141,21 @@ final class SimulatedRaft {
                 .map(this::find)
                 .filter(member -> hasMajority(member, true))
                 .toList();
-        leader = able.isEmpty() ? null : world.any(able);
+        lead(able.isEmpty() ? null : world.any(able));
+    }
+
+    /** Elects this voter without a timeout, unless the term has ended or it lacks a majority. */
+    void elect(SimulatedLog candidate, long formerTerm) {
+        world.after(world.latencyMs(), () -> {
+            if (term == formerTerm && hasMajority(candidate, true)) {
+                lead(candidate);
+                advance();
+            }
+        });
+    }
+
+    private void lead(SimulatedLog elected) {
+        leader = elected;
         if (leader != null) {
             term++;
             repliedMs.clear();

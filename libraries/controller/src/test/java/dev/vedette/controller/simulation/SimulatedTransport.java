@@ -36,6 +36,14 @@ final class SimulatedTransport implements Transport {
     }
 
     @Override
+    public Future<Void> probePort(String address) {
+        Machine to = process.world.at(address);
+        return to.isUp() && process.machine.talksWith(to)
+                ? Future.succeededFuture()
+                : Future.failedFuture("no connection");
+    }
+
+    @Override
     public <Q, R> void serve(Topic<Q, R> topic, BiFunction<Q, String, Future<R>> handler) {
         handlers.put(
                 topic.name(), (request, host) -> handler.apply(topic.request().cast(request), host));

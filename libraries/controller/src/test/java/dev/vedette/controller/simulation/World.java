@@ -42,7 +42,7 @@ final class World {
     final List<String> transcript = new ArrayList<>();
 
     /** Periodic timers fire no more often than this, as on a busy machine. */
-    final long timerSlackMs;
+    long timerSlackMs;
 
     long nowMs;
     int lossPercent;

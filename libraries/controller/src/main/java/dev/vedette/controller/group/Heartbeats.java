@@ -1,0 +1,187 @@
+package dev.vedette.controller.group;
+
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.Transport;
+import dev.vedette.controller.Transport.Empty;
+import dev.vedette.controller.Transport.Topic;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects a lost host within about half a second. A heartbeat is a request that the other voter holds for one period, so a process that
+ * exits fails it at once. The voter has its own event loop, and replies however busy its server is.
+ *
+ * <p>The permitted delay adapts to the delays that were measured. It is longer for a host whose kernel still accepts connections, because
+ * its JVM may only be paused.
+ */
+final class Heartbeats {
+    /** @param expectedPauseMs see {@link Monitor#expectedPauseMs} */
+    record Beat(long expectedPauseMs) {}
+
+    static final long PERIOD_MS = 250;
+    static final long MIN_DELAY_MS = 300;
+
+    /** A host is judged only after this many heartbeats, which measure its round trip and its load. */
+    static final int FIRST_BEATS = 8;
+
+    /** The permitted delay, as a multiple of the longest recent one. */
+    private static final int MARGIN = 4;
+
+    /** Halves the longest recent delay in two minutes. */
+    private static final double DECAY_PER_BEAT = 0.9986;
+
+    /** A delay is counted in steps of this length, however late they run. A pause of this process then counts against no host. */
+    private static final long STEP_MS = 50;
+
+    /** After this delay, the host is also probed on other connections, because TCP takes 200 ms to repeat a lost packet. */
+    private static final long PROBE_AFTER_MS = 100;
+
+    private static final long FIRST_RETRY_MS = 5;
+    private static final long RETRY_MS = 1000;
+
+    private final Platform platform;
+    private final Transport transport;
+    private final Runnable changed;
+    private final Topic<Empty, Beat> heartbeat;
+    private final Topic<Empty, Beat> probe;
+    private final Map<String, Host> hosts = new HashMap<>();
+
+    /** @param changed runs when a host is lost, has exited or has returned */
+    Heartbeats(Platform platform, Transport transport, String name, LongSupplier expectedPauseMs, Runnable changed) {
+        this.platform = platform;
+        this.transport = transport;
+        this.changed = changed;
+        heartbeat = new Topic<>("heartbeat:" + name, Empty.class, Beat.class, true);
+        probe = new Topic<>("probe:" + name, Empty.class, Beat.class);
+        transport.serve(probe, (_, _) -> Future.succeededFuture(new Beat(expectedPauseMs.getAsLong())));
+        transport.serve(
+                heartbeat,
+                (_, _) -> Future.future(reply ->
+                        platform.after(PERIOD_MS, () -> reply.complete(new Beat(expectedPauseMs.getAsLong())))));
+    }
+
+    /** Watches exactly the voters at these addresses. */
+    void watch(Set<String> addresses) {
+        for (Host host : List.copyOf(hosts.values())) {
+            if (!addresses.contains(host.address)) {
+                hosts.remove(host.address);
+                host.cancelStep.run();
+            }
+        }
+        for (String address : addresses) {
+            if (!hosts.containsKey(address)) {
+                hosts.computeIfAbsent(address, Host::new).request();
+            }
+        }
+    }
+
+    /** Returns for how long a lost host had been unresponsive when it was declared lost, or 0 if it is not lost. */
+    long lostAfterMs(@Nullable String address) {
+        Host host = hosts.get(address);
+        return host != null && host.lost ? PERIOD_MS + host.delayMs : 0;
+    }
+
+    /** Returns true if the voter has sent heartbeats, and its port now refuses connections. */
+    boolean hasExited(@Nullable String address) {
+        Host host = hosts.get(address);
+        return host != null && host.exited;
+    }
+
+    private final class Host {
+        final String address;
+        Runnable cancelStep = () -> {};
+        boolean lost;
+        boolean exited;
+
+        /** How late the next heartbeat is. */
+        long delayMs;
+
+        private long beats;
+        private long heardMs;
+        private double longestDelayMs;
+        private long expectedPauseMs;
+        private boolean kernelReplies;
+
+        /** Whether a heartbeat has arrived since the port last refused a connection. A firewall may refuse them all. */
+        private boolean linked;
+
+        private long retryMs = FIRST_RETRY_MS;
+
+        Host(String address) {
+            this.address = address;
+        }
+
+        private boolean isWatched() {
+            return equals(hosts.get(address));
+        }
+
+        void request() {
+            if (!isWatched()) {
+                return;
+            }
+            transport.request(address, heartbeat, new Empty()).onComplete(result -> {
+                if (result.succeeded()) {
+                    linked = true;
+                    retryMs = FIRST_RETRY_MS;
+                    heard(result.result());
+                    request();
+                    return;
+                }
+                if (linked && result.cause() instanceof Transport.PortClosed) {
+                    linked = false;
+                    exited = true;
+                    changed.run();
+                }
+                platform.after(retryMs, this::request);
+                retryMs = Math.min(2 * retryMs, RETRY_MS);
+            });
+        }
+
+        private void heard(Beat beat) {
+            if (!isWatched()) {
+                return;
+            }
+            // An outage is not a usual delay, so each delay counts only up to the permitted one.
+            long measuredMs = beats++ == 0 ? 0 : Math.min(platform.nowMs() - heardMs - PERIOD_MS, permittedMs());
+            longestDelayMs = Math.max(longestDelayMs * DECAY_PER_BEAT, (double) measuredMs);
+            heardMs = platform.nowMs();
+            expectedPauseMs = beat.expectedPauseMs();
+            delayMs = 0;
+            kernelReplies = false;
+            cancelStep.run();
+            if (beats >= FIRST_BEATS) {
+                cancelStep = platform.clock().after(PERIOD_MS + STEP_MS, this::step);
+            }
+            if (lost || exited) {
+                lost = false;
+                exited = false;
+                changed.run();
+            }
+        }
+
+        private long permittedMs() {
+            return Math.max(MIN_DELAY_MS, Math.round(MARGIN * longestDelayMs));
+        }
+
+        private void step() {
+            delayMs += STEP_MS;
+            if (delayMs == PROBE_AFTER_MS) {
+                transport.request(address, probe, new Empty()).onSuccess(this::heard);
+                if (expectedPauseMs > permittedMs()) {
+                    transport.probePort(address).onSuccess(_ -> kernelReplies = delayMs > 0);
+                }
+            }
+            if (delayMs < Math.max(permittedMs(), kernelReplies ? expectedPauseMs : 0)) {
+                cancelStep = platform.clock().after(STEP_MS, this::step);
+            } else {
+                lost = true;
+                changed.run();
+            }
+        }
+    }
+}

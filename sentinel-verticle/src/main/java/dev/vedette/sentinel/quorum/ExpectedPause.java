@@ -1,0 +1,21 @@
+package dev.vedette.sentinel.quorum;
+
+import java.lang.management.ManagementFactory;
+
+/** Estimates the longest time for which this JVM may stop, although its host works. */
+final class ExpectedPause {
+    /** A full GC of small objects, on two cores. */
+    private static final long MS_PER_HEAP_MB = 2;
+
+    private static final long MS_PER_WAITING_THREAD_AND_CORE = 1000;
+
+    private ExpectedPause() {}
+
+    static long millis() {
+        Runtime jvm = Runtime.getRuntime();
+        double loadPerCore =
+                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage() / jvm.availableProcessors();
+        return MS_PER_HEAP_MB * ((jvm.totalMemory() - jvm.freeMemory()) >> 20)
+                + Math.round(MS_PER_WAITING_THREAD_AND_CORE * Math.max(0, loadPerCore - 1));
+    }
+}
