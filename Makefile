@@ -63,7 +63,7 @@ test-first-round:
 
 test-system: test ## Then run the rest of .ci/run on the same build. `make -o test test-system` repeats only that rest.
 	@rm -f target/not-run
-	@$(MAKE) --no-print-directory -k timed-test-modules timed-test-programs timed-test-two-at-a-time; status=$$?; \
+	@$(MAKE) --no-print-directory -k timed-test-modules timed-test-programs timed-test-two-at-a-time timed-test-stability-round; status=$$?; \
 		$(MAKE) --no-print-directory test-times; scripts/phase.sh; scripts/needs.sh report && exit $$status
 
 timed-%:

@@ -43,7 +43,7 @@ metadata:
     app.kubernetes.io/instance: vedette
   annotations:
     vedette.dev/replicas: "3"
-    checksum/pods: 1256946a69774c419e746cb0c32409cf3f363dc21d24a27c3dc855d867ffca09
+    checksum/pods: faab4678a985498ea94251c1f93c1f92bc2105591dfc366dd11cc89d94664b96
 spec:
   serviceName: vedette
   replicas: 3
