@@ -56,6 +56,7 @@ class ClusterToolIT {
                 cluster.expect(0, "100%  5461/5461 slots", "add-shard", seed, nodes.subList(2, 4));
                 assertEquals("1", cluster.text(nodes.get(2), "FCALL", "one", "0"));
                 cluster.expect(0, "3 shards, 4 nodes, no problems", "status", nodes.get(3));
+                cluster.expect(4, "already a master with slots", "add-shard", seed, nodes.get(1));
                 cluster.expect(0, "Backed up 3 shards", "backup", seed, backup);
                 cluster.expect(0, "Removed the shard", "remove-shard", seed, nodes.get(1));
                 counters.stop();

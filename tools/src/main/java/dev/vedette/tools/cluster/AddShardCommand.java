@@ -36,6 +36,17 @@ final class AddShardCommand extends SeededTool {
     @Mixin
     private final Resharding.Options options = new Resharding.Options();
 
+    /** Whether a master that has fewer slots than its share is taken for an interrupted addition. */
+    private final boolean resumes;
+
+    AddShardCommand() {
+        this(true);
+    }
+
+    AddShardCommand(boolean resumes) {
+        this.resumes = resumes;
+    }
+
     @Override
     int run(ServerConnections nodes, PrintWriter out) throws ToolException {
         Endpoint master = ConnectionOptions.parse(newMaster);
@@ -47,6 +58,11 @@ final class AddShardCommand extends SeededTool {
         if (!leader.isMaster()) {
             throw ToolException.refused(master + " is a replica in this cluster");
         }
+        if (!leader.slots().isEmpty() && !isInterrupted(leader, layout)) {
+            throw ToolException.refused(
+                    master
+                            + " is already a master with slots; a new shard needs an empty server. To even out the slots, rebalance");
+        }
         for (Endpoint address : replicas) {
             Member replica = formation.inspect(address, layout);
             if (replica.isMaster()
@@ -55,7 +71,8 @@ final class AddShardCommand extends SeededTool {
                 throw ToolException.refused(address + " belongs to another shard of this cluster");
             }
         }
-        out.println("New shard: master " + master + (replicas.isEmpty() ? ", no replica" : ", replicas ")
+        out.println((leader.slots().isEmpty() ? "New shard" : "Resuming the addition of a shard") + ": master " + master
+                + (replicas.isEmpty() ? ", no replica" : ", replicas ")
                 + replicas.stream().map(Endpoint::toString).collect(Collectors.joining(" ")));
         List<Endpoint> shard =
                 Stream.concat(Stream.of(master), replicas.stream()).toList();
@@ -79,5 +96,14 @@ final class AddShardCommand extends SeededTool {
         resharding.perform(moves);
         out.println("Added the shard of " + master + ".");
         return 0;
+    }
+
+    /** Until its addition has finished, a master has fewer slots than an equal share. */
+    private boolean isInterrupted(Member master, Layout layout) {
+        int assigned =
+                layout.owners().stream().mapToInt(owner -> owner.slots().size()).sum();
+        return resumes
+                && !withoutSlots
+                && master.slots().size() < assigned / layout.owners().size();
     }
 }

@@ -81,7 +81,7 @@ public record ClusterOperation(String name, String seed, List<String> arguments,
     private ClusterTool command(List<String> options, Reporter reporter) {
         ClusterTool tool = switch (name) {
             case "rebalance" -> new RebalanceCommand();
-            case "add-shard" -> new AddShardCommand();
+            case "add-shard" -> new AddShardCommand(false);
             case "remove-shard" -> new RemoveShardCommand();
             case "backup" -> new ClusterBackupCommand();
             default -> throw new IllegalArgumentException("unknown cluster operation " + name);

@@ -6,7 +6,6 @@ import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.shards.ClusterTools.Operation;
 import dev.vedette.console.shards.ClusterTools.Preview;
 import dev.vedette.console.shards.ClusterTools.Task;
@@ -28,7 +27,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +42,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterOperations {
 
     private static final int THREADS_MAX = 8;
-
-    /** A server's own line in CLUSTER NODES, with at least one slot. */
-    private static final Pattern OWNS_SLOTS = Pattern.compile("(?m)^\\S+ \\S+ myself,master\\S*( \\S+){5} \\d");
 
     private final Context context;
     private final Nodes nodes;
@@ -104,8 +99,7 @@ public final class ClusterOperations {
     }
 
     private Future<JsonObject> plan(Task task) {
-        return requireNewMaster(task)
-                .compose(_ -> inThread(() -> tools().preview(task)))
+        return inThread(() -> tools().preview(task))
                 .map(preview -> JsonObject.of(
                         "transfers",
                         preview.transfers().stream()
@@ -122,20 +116,6 @@ public final class ClusterOperations {
                                 : "",
                         "fingerprint",
                         fingerprint(task, preview)));
-    }
-
-    /** The tool takes a master with slots for an interrupted addition. It reports a server that cannot be queried itself. */
-    private Future<?> requireNewMaster(Task task) {
-        if (task.operation() != Operation.ADD_SHARD) {
-            return Future.succeededFuture();
-        }
-        String master = task.arguments().getFirst();
-        return nodes.withAny(master, node -> node.ask("CLUSTER", "NODES"))
-                .map(ReplyFields::bytes)
-                .otherwise("")
-                .compose(table -> OWNS_SLOTS.matcher(table).find()
-                        ? Future.failedFuture(new Refusal(409, Message.of("shards.existing-master", "node", master)))
-                        : Future.succeededFuture());
     }
 
     /** Leaves out the numbers of keys, which change with every write. */
