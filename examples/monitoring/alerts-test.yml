@@ -285,3 +285,28 @@ tests:
         exp_alerts:
           - exp_labels: { job: vedette, instance: "10.0.0.9:8080", severity: warning }
             exp_annotations: { summary: "2 Hazelcast cluster members are not reporting on the event bus." }
+
+  - name: Only nodes are scraped. One is isolated, and later no node finds a writable master.
+    interval: 30s
+    input_series:
+      - series: vedette_shard_writable{job="vedette", instance="10.0.0.1:9121", master_name="m"}
+        values: 1x10 0x10
+      - series: vedette_shard_writable{job="vedette", instance="10.0.0.2:9121", master_name="m"}
+        values: 0x21
+      - series: vedette_member_up{job="vedette", instance="10.0.0.1:9121", member="10.0.0.3:6379"}
+        values: 1x10 0x10
+      - series: vedette_member_up{job="vedette", instance="10.0.0.2:9121", member="10.0.0.3:6379"}
+        values: 0x21
+    alert_rule_test:
+      - { alertname: WritesUnavailable, eval_time: 4m, exp_alerts: [] }
+      - { alertname: NodeDown, eval_time: 4m, exp_alerts: [] }
+      - alertname: WritesUnavailable
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: { job: vedette, master_name: m, severity: critical }
+            exp_annotations: { summary: "m does not accept writes. Run vedette status for the cause and the remedy." }
+      - alertname: NodeDown
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: { job: vedette, instance: "10.0.0.3:6379", severity: critical }
+            exp_annotations: { summary: "10.0.0.3:6379 is unreachable." }

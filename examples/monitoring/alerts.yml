@@ -1,4 +1,4 @@
-# Alert rules for a deployment whose console is scraped by Prometheus (see prometheus.yml). Copy this file and adjust the
+# Alert rules for a Prometheus that scrapes the nodes' metrics ports, or a console (see prometheus.yml). Copy this file and adjust the
 # thresholds. alerts-test.yml unit-tests the rules; try-alerts.py triggers each condition and checks that its rule matches.
 groups:
   - name: vedette
@@ -18,8 +18,12 @@ groups:
         annotations:
           summary: "No server or sentinel is being monitored: there is no scrape target, or the console knows no node."
 
+      # A node reports the other members in vedette_member_up.
       - alert: NodeDown
-        expr: redis_up == 0
+        expr: |
+          redis_up == 0
+          or on (job, instance) max by (job, instance) (
+            label_replace(max by (job, member) (vedette_member_up), "instance", "$1", "member", "(.*)")) == 0
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -54,6 +58,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.master_name }} has no master, so writes are unavailable."
+
+      # The verdict of "vedette status". An isolated node does not count while another one finds the master writable.
+      - alert: WritesUnavailable
+        expr: max by (job, master_name) (vedette_shard_writable) == 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.master_name }} does not accept writes. Run vedette status for the cause and the remedy."
 
       - alert: ReplicaWithoutMaster
         expr: redis_master_link_up == 0
@@ -112,7 +124,7 @@ groups:
           summary: "{{ $labels.instance }} could not apply a command from its master. Its log names the command."
 
       - alert: FailedOver
-        expr: increase(vedette_failovers_total{outcome="done"}[10m]) > 0
+        expr: max by (job, master_name, outcome) (increase(vedette_failovers_total{outcome="done"}[10m])) > 0
         labels: { severity: info }
         annotations:
           summary: "{{ $labels.master_name }} failed over to a new master."

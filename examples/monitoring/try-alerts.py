@@ -185,6 +185,7 @@ def try_all(family):
     finds("QuorumLost", "two of three sentinels are killed")
     family.signal(MASTER, signal.SIGKILL)
     finds("NoMaster", "then the master is killed")
+    finds("WritesUnavailable", "no failover is possible")
     finds("ReplicaWithoutMaster", "its replicas have nobody to follow")
     for sentinel in SENTINELS[1:]:
         family.restart(sentinel)

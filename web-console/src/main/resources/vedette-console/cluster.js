@@ -4,7 +4,6 @@ import {now} from './live.js';
 import {ClusterOperations} from './operating/cluster-operations.js';
 import {badge, share, table} from './operating/parts.js';
 import {h} from './preact.js';
-import {isUnconfirmed} from './quorum.js';
 import {href} from './route.js';
 import {total} from './series.js';
 import {may} from './session.js';
@@ -17,7 +16,7 @@ import {ago, bytes, count, SERIES_COLOURS} from './words.js';
 const SLOTS = 16384;
 
 /** @type {Record<string, [string, string]>} */
-const STATES = {ok: ['ok', t('ui.serving')], fail: ['alert', t('ui.down')], unknown: ['off', t('ui.unknown')]};
+const STATES = {yes: ['ok', t('ui.serving')], no: ['alert', t('ui.down')], unknown: ['off', t('ui.unknown')]};
 
 /** @param {[number, number][]} ranges */
 const rangesText = ranges => ranges.map(([first, last]) => (first === last ? first : `${first}–${last}`)).join(', ');
@@ -54,10 +53,12 @@ export function ClusterCard({state, cluster}) {
     return `${others.filter(id => state.nodes.get(id)?.silent === false).length} / ${others.length}`;
   };
   const zones = (/** @type {ShardRow} */ row) => [...new Set(row.members.map(id => state.nodes.get(id)?.zone).filter(Boolean))].sort().join(', ');
-  const impaired = state.families.some(group => group.level === 'alert' && shards.some(shard => shard.master === group.master));
-  const partial = impaired && (cluster.state === 'ok' || state.conditions.some(({messages, nodes}) =>
-    messages?.title.code.startsWith('cluster-down.partial') && shards.some(shard => nodes.includes(shard.master))));
-  const status = !impaired && (cluster.state === 'fail' || shards.some(shard => isUnconfirmed(state, shard.master))) ? 'unknown' : cluster.state;
+  /** @type {string[]} */
+  const writes = shards.filter(shard => shard.slotCount > 0)
+    .map(shard => state.families.find(group => group.members.includes(shard.master))?.writes ?? 'unknown');
+  if (state.conditions.some(({code, nodes}) => code === 'slots-unassigned' && shards.some(shard => nodes.includes(shard.master)))) writes.push('no');
+  const status = ['no', 'unknown', 'yes'].find(answer => writes.includes(answer)) ?? 'unknown';
+  const partial = status === 'no' && writes.includes('yes');
   return h('section', {class: 'panel cluster'},
     h('div', {class: 'panelhead'}, h('h2', null, t('ui.cluster')), partial ? badge('alert', t('ui.partly-down')) : badge(...STATES[status]),
       h('span', {class: 'hint'}, t('ui.n-shards-assigned-16', {shards: shards.length, assigned: count(cluster.assignedSlots)}))),

@@ -60,13 +60,25 @@ function Timeline({failover}) {
       h('p', {class: 'raw'}, event.source === 'console' ? t('ui.detected-by-console') : `${event.source}: ${event.text}`)))));
 }
 
-export function FailoverCard({failovers, sharded}) {
+/** Qualifies the latest failover: the console may have missed later ones, and writes may still fail. */
+function Since({state, group, latest}) {
+  const gap = state.events.findLast(event => event.type === 'gap');
+  const outdated = group && latest?.phase === 'done' && latest.newMaster !== group.master;
+  return [
+    gap?.at > (latest?.last ?? 0) && h('p', {class: 'hint', id: 'failover-gap'}, localized(gap, 'meaning')),
+    outdated && h('p', {class: 'notice', id: 'failover-master'}, t('ui.master-is-now', {master: group.master})),
+    group?.writes === 'no' && latest && h('p', {class: 'failure', id: 'failover-ongoing'}, t('ui.outage-ongoing')),
+  ];
+}
+
+export function FailoverCard({state, group, failovers, sharded}) {
   const [chosen, setChosen] = useState(0);
   const failover = failovers.find(f => f.number === chosen) || failovers[0];
   useEffect(() => setChosen(0), [failovers.length && failovers[0].number]);
   if (!failover) {
     return h('section', {class: 'panel failover', id: 'failover'},
       h('h2', null, t('ui.failover')),
+      h(Since, {state, group}),
       h('p', {class: 'hint'}, h('b', null, t('ui.no-failovers-yet')), ' ', sharded ? t('ui.after-failover-these') : t('ui.if-master-fails-these')),
       h('ol', {class: 'steps'}, (sharded ? SHARD_STEPS : STEPS).map(([id, name, event, meaning]) => h('li', {class: 'ahead', key: id, title: meaning},
         h('span', {class: 'bullet', 'aria-hidden': 'true'}), h('span', {class: 'stepname'}, name, h('small', null, meaning)),
@@ -86,9 +98,8 @@ export function FailoverCard({failovers, sharded}) {
       failover.leader && t('ui.led-by-sentinel-leader', failover)),
     h('p', {class: 'outcome'},
       h('span', {id: 'failover-time'}, failover.milestones.switched ? t('ui.new-master-after-time', {time: seconds(total)}) : t('ui.so-far-time', {time: seconds(total)})), ' ',
-      !failover.running && failover.writersMillis >= 0
-        && h('span', {id: 'failover-writers'}, t('failover.outage', {seconds: (Math.floor(failover.writersMillis / 100) / 10).toFixed(1)})), ' ',
       failover.lostWrites > 0 && h('span', {id: 'failover-lost'}, t('failover.lost', {writes: count(failover.lostWrites)}))),
+    h(Since, {state, group, latest: failovers[0]}),
     h(Steps, {failover}),
     h(Timeline, {key: failover.number, failover}));
 }

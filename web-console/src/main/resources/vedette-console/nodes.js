@@ -9,8 +9,8 @@ import {ago, bytes, count, lag, LEVELS, LINK, ROLE} from './words.js';
 const {h} = window.preact;
 
 const ROLE_ORDER = ['master', 'replica', 'unknown', 'sentinel'];
-/** These conditions name the master, but say nothing about its own state. */
-const OF_THE_GROUP = ['no-quorum', 'no-candidate', 'failover-risk', 'failover-unknown', 'zone-risk'];
+/** These conditions name a node, but say nothing about its own state. */
+const OF_THE_GROUP = ['no-spare', 'no-quorum', 'no-candidate', 'failover-risk', 'failover-unknown', 'zone-risk'];
 
 function stateOf(node) {
   const badge = (level, text) => h('span', {class: `badge ${level}`}, text);

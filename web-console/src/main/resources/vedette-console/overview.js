@@ -22,7 +22,7 @@ function Title({scope, all}) {
   const size = list => new Set(scope.flatMap(list)).size;
   return h('div', {class: 'pagehead'},
     h('h1', null, only ? only.name : t('ui.overview')),
-    h('span', {class: 'hint grow', id: 'counts'}, t(size(f => f.sentinels) > 0 ? 'healthy.detail' : 'ui.masters-and-replicas',
+    h('span', {class: 'hint grow', id: 'counts'}, size(f => f.hosts) > 0 && `${t('ui.n-hosts', {n: size(f => f.hosts)})} · `, t(size(f => f.sentinels) > 0 ? 'healthy.detail' : 'ui.masters-and-replicas',
       {masters: scope.length, replicas: size(f => f.members.filter(id => id !== f.master)), sentinels: size(f => f.sentinels)})),
     scope.length < all.length && h('a', {class: 'button', href: '#overview'}, icon('left'), t('ui.all-groups')),
     only && may('operator') && h('a', {class: 'button', href: href('node', only.master, 'operate')}, t('ui.operate'), icon('right')));
@@ -48,11 +48,11 @@ export function Overview({state, path: [name]}) {
     name && !family && h('p', {class: 'notice', id: 'no-family'}, t('ui.unknown-replication-group-name', {name})),
     scope.length > 0 && h(Tiles, {state, groups: scope}),
     state.clusters.map(cluster => h(ClusterCard, {state, cluster})),
-    ofShards.length > 0 && h(FailoverCard, {failovers: ofShards}),
+    ofShards.length > 0 && h(FailoverCard, {state, failovers: ofShards}),
     unsharded.length > 1 && h(Families, {state, families: unsharded, shown: family}),
     family && h(Quorum, {state, group: family}),
     family && h('div', {class: withFailover ? 'split' : ''},
-      h(Topology, {state, family, failovers, sharded: isShard}), withFailover && h(FailoverCard, {failovers, sharded: isShard})),
+      h(Topology, {state, family, failovers, sharded: isShard}), withFailover && h(FailoverCard, {state, group: family, failovers, sharded: isShard})),
     h(NodeTable, {state, family: name && family}),
     h(RecentHistory));
 }

@@ -13,18 +13,23 @@ import {count} from './words.js';
 
 /** @type {Record<string, [string, string]>} */
 const STATUS = {
-  ok: ['ok', t('ui.committing')], degraded: ['warn', t('ui.degraded')],
-  activating: ['warn', t('ui.activating')], blocked: ['alert', t('ui.writes-blocked')], waiting: ['alert', t('ui.waiting-for-voters')],
-  unconfirmed: ['off', t('ui.unknown')],
+  degraded: ['warn', t('ui.degraded')], activating: ['warn', t('ui.activating')], waiting: ['alert', t('ui.waiting-for-voters')],
+  replica: ['alert', t('ui.no-master-reachable')],
 };
 
 /**
- * Returns whether the console lacks recent evidence that the master can commit.
- * @param {State} state
- * @param {string} master
+ * Returns the badge for the server's assessment of the group. INFO only chooses the wording.
+ * @param {Group} group
+ * @param {string} quorumStatus
+ * @returns {[string, string]}
  */
-export const isUnconfirmed = (state, master) =>
-  state.conditions.some(condition => ['commit-unconfirmed', 'starting', 'roles-changing'].includes(condition.code) && condition.nodes.includes(master));
+function statusOf({writes, codes}, quorumStatus) {
+  if (writes === 'unknown') return ['off', t('ui.unknown')];
+  if (writes === 'no') return ['waiting', 'replica'].includes(quorumStatus) ? STATUS[quorumStatus] : ['alert', t('ui.writes-blocked')];
+  if (['degraded', 'activating'].includes(quorumStatus)) return STATUS[quorumStatus];
+  if (codes.includes('no-spare')) return ['warn', t('no-spare.title')];
+  return codes.includes('no-quorum') || codes.includes('no-candidate') ? ['warn', t('no-failover.title')] : ['ok', t('ui.committing')];
+}
 
 /**
  * Returns the INFO of the group's master, or that of a replica while the master is unreachable; undefined if the mode is off.
@@ -73,12 +78,8 @@ export function Quorum({state, group}) {
   const members = ids(info.quorum_in_sync);
   const outsiders = group.members.filter(id => members.length > 0 && !members.includes(id));
   const number = (/** @type {string} */ field) => count(Number(info[field] ?? -1));
-  // A replica's INFO stands in for a master that is unreachable, or that has not reported its role yet.
-  const unconfirmed = isUnconfirmed(state, group.master) || (info.quorum_status === 'replica' && !state.nodes.get(group.master)?.silent);
-  const code = blocked ? (info.quorum_status === 'waiting' ? 'waiting' : 'blocked') : unconfirmed ? 'unconfirmed' : info.quorum_status;
-  const status = code === 'ok' && voters?.majority === '0' ? ['warn', t('ui.no-voter-majority')] : STATUS[code];
   return h('section', {class: 'panel', id: 'quorum'},
-    h('div', {class: 'panelhead'}, h('h2', null, t('ui.quorum-mode')), badge(...(/** @type {[string, string]} */ (status) ?? ['alert', t('ui.no-master-reachable')]))),
+    h('div', {class: 'panelhead'}, h('h2', null, t('ui.quorum-mode')), badge(...statusOf(group, info.quorum_status))),
     facts([
       [t('ui.epoch'), h('span', {id: 'quorum-epoch'}, number('quorum_epoch'))],
       [t('ui.committed-offset'), h('span', {id: 'quorum-offset'}, number('quorum_committed_offset'))],
@@ -87,7 +88,7 @@ export function Quorum({state, group}) {
         && [t('ui.voters'), h('span', {id: 'quorum-voters'}, voters ? t('ui.n-all-reachable', {n: voters.voters_reachable, all: voters.voters}) : t('ui.unknown'))],
       voters?.leader && [t('ui.raft-leader'), voters.leader],
       [t('ui.in-sync-set-at', {n: number('quorum_min_in_sync')}), h('span', {class: 'members', id: 'in-sync'}, members.length === 0 ? '–' : members.map(id =>
-        h('a', {key: id, class: `badge ${state.nodes.get(id)?.silent ? 'alert' : code === 'waiting' ? 'off' : 'ok'}`, href: href('node', id)}, icon(id === group.master ? 'master' : 'replica'), id)))],
+        h('a', {key: id, class: `badge ${state.nodes.get(id)?.silent ? 'alert' : info.quorum_status === 'waiting' ? 'off' : 'ok'}`, href: href('node', id)}, icon(id === group.master ? 'master' : 'replica'), id)))],
       outsiders.length > 0 && [t('ui.not-counting'), h('span', {class: 'members', id: 'not-counting'}, outsiders.map(id => h('span', {key: id},
         h('a', {href: href('node', id)}, id), ' ', state.nodes.get(id)?.silent ? badge('alert', t('ui.unreachable')) : membership(info, id))))],
     ]),

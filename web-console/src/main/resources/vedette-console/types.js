@@ -15,7 +15,8 @@
  * @property {number} lagSeconds
  */
 
-/** @typedef {{name: string, master: string, level: string, guarded: boolean, members: string[], sentinels: string[]}} Group */
+/** @typedef {{name: string, master: string, level: string, guarded: boolean, members: string[], sentinels: string[]} & GroupHealth} Group */
+/** @typedef {{writes: 'yes' | 'no' | 'unknown', codes: string[], criticalHosts: string[], hosts: string[]}} GroupHealth */
 /** @typedef {{master: string, members: string[], slotCount: number, slots: [number, number][]}} Shard */
 /** @typedef {{name: string, slots: string, source: string, target: string, state: string, started: number, keysCopied: number, keysTotal: number}} Migration */
 /** @typedef {{id: string, leader: boolean, unresponsive: boolean}} Voter */

@@ -23,7 +23,6 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -137,7 +136,7 @@ final class ForwardCommand implements Callable<Integer> {
                         metricsPort,
                         () -> Future.succeededFuture(forwarder.info()),
                         () -> Future.succeededFuture(forwarder.notReadyReason()),
-                        Map.of())
+                        MonitoringPort.Extras.NONE)
                 .compose(_ -> forwarder
                         .listen(host, port)
                         .recover(cause -> Future.failedFuture(

@@ -96,7 +96,7 @@ final class NodeArguments {
     /** Gives the console's flags the defaults that follow from the node's. */
     void completeConsole(ServerConfig config, NodeOptions node) throws IOException {
         Predicate<String> given = consoleParser.getParseResult()::hasMatchedOption;
-        if (!given.test("--dir")) {
+        if (!given.test("--dir") && !flags.noConsole) {
             console.files.directory =
                     PrivateFiles.createDirectories(config.directory().resolve("console"));
             PrivateFiles.restrict(console.files.directory);

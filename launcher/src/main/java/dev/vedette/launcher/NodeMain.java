@@ -20,7 +20,9 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.JdkPolicy;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
@@ -101,21 +103,36 @@ public final class NodeMain {
                 logOf('X', config),
                 ProcessEnd::exit);
         Promise<HazelcastMember> member = Promise.promise();
-        if (!arguments.flags.noConsole) {
+        boolean hasMetricsPort = config.getInt("metrics-port") != 0;
+        if (!arguments.flags.noConsole || hasMetricsPort) {
             arguments.completeConsole(config, options);
             ConsoleVerticle console =
                     arguments.console.verticle(node.forConsole(arguments.hasConsoleLogin()), logOf('W', config));
             member.future()
-                    .compose(joined -> joined.vertx().deployVerticle(console))
-                    .onFailure(failure -> log.log(
-                            Level.WARNING,
-                            "The node continues without its console, whose flags start with --console-: "
-                                    + failure.getMessage()));
+                    .onSuccess(joined -> deploy(joined.vertx(), console, !arguments.flags.noConsole, hasMetricsPort));
         }
         ShutdownSignals.handle(log, node::shutdown);
         Membership.begin(cluster, ProcessVertx.options(1), node.memberAttribute(), log, member::complete);
         node.start(member.future()).onFailure(cause -> server.fail(config, cause));
         Jars.openOwn();
+    }
+
+    /** The metrics port presents the console's assessment, so that part runs even if the page does not. */
+    private void deploy(Vertx vertx, ConsoleVerticle console, boolean withPage, boolean hasMetricsPort) {
+        Future<Boolean> running = !withPage
+                ? Future.succeededFuture(false)
+                : vertx.deployVerticle(console)
+                        .onFailure(failure -> log.log(
+                                Level.WARNING,
+                                "The node continues without its console, whose flags start with --console-: "
+                                        + failure.getMessage()))
+                        .map(true)
+                        .otherwise(false);
+        running.compose(started -> started || !hasMetricsPort
+                        ? Future.succeededFuture()
+                        : vertx.deployVerticle(console.withoutPage()))
+                .onFailure(failure ->
+                        log.log(Level.WARNING, "The metrics port cannot assess the group: " + failure.getMessage()));
     }
 
     private HazelcastFile clusterFile(CommandLine commandLine, NodeOptions options) throws IOException {

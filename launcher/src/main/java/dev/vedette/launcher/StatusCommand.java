@@ -4,6 +4,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.Logins;
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.status.Reading;
 import dev.vedette.console.status.StatusReport;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code vedette status}: applies the console's rules to one {@link Reading} of a deployment. */
+/** {@code vedette status}: prints the {@link Assessment} of one {@link Reading} of a deployment. */
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
@@ -94,7 +95,7 @@ final class StatusCommand implements Callable<Integer> {
             } else {
                 StatusOutput.print(report, output.getOut());
             }
-            return switch (report.health()) {
+            return switch (report.assessment().health()) {
                 case HEALTHY -> 0;
                 case DEGRADED -> 1;
                 case UNKNOWN -> UNKNOWN;
@@ -121,7 +122,7 @@ final class StatusCommand implements Callable<Integer> {
         }
         String problem = "this host cannot resolve " + String.join(", ", unresolved)
                 + ". The nodes there may be running: check the name server or /etc/hosts before you act.";
-        if (unresolved.equals(names) && report.health() == StatusReport.Health.UNAVAILABLE) {
+        if (unresolved.equals(names) && report.assessment().health() == Assessment.Health.UNAVAILABLE) {
             throw ToolException.failed(problem);
         }
         err.println("vedette status: " + problem);
@@ -143,7 +144,7 @@ final class StatusCommand implements Callable<Integer> {
                     .onComplete(result)));
             StatusReport report = reading.otherwiseEmpty().await();
             boolean late = System.nanoTime() - endNanos >= 0;
-            if (reading.succeeded() && (late || report.health() == StatusReport.Health.HEALTHY)) {
+            if (reading.succeeded() && (late || report.assessment().health() == Assessment.Health.HEALTHY)) {
                 return report;
             } else if (late) {
                 throw ToolException.failed(

@@ -1,12 +1,13 @@
 package dev.vedette.launcher;
 
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.condition.Condition;
+import dev.vedette.console.condition.ShardHealth;
 import dev.vedette.console.status.StatusReport;
 import dev.vedette.tools.command.Table;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,12 +17,12 @@ final class StatusOutput {
     private StatusOutput() {}
 
     static void print(StatusReport report, PrintWriter out) {
-        out.println("Health: " + label(report.health()));
-        out.println("Accepts writes: " + word(acceptsWrites(report)));
-        List<String> critical = report.criticalHosts();
-        out.println("Survives the loss of a host: " + word(survives(report))
-                + (critical.isEmpty()
-                                || acceptsWrites(report).filter(yes -> yes).isEmpty()
+        Assessment assessment = report.assessment();
+        out.println("Health: " + assessment.health().label());
+        out.println("Accepts writes: " + word(assessment.acceptsWrites()));
+        List<String> critical = assessment.criticalHosts();
+        out.println("Survives the loss of a host: " + word(assessment.survivesHostLoss())
+                + (critical.isEmpty() || !assessment.acceptsWrites().orElse(false)
                         ? ""
                         : ", it needs " + String.join(", ", critical)));
         out.println();
@@ -39,41 +40,45 @@ final class StatusOutput {
                     .toArray());
         }
         table.print(out);
-        for (Condition condition : report.conditions()) {
+        for (Condition condition : assessment.conditions()) {
             out.println();
             out.println((condition.severity() == Condition.Severity.INFO ? "Note: " : "Problem: ") + condition.title()
                     + ". " + condition.detail());
-            if (!remedy(report, condition).isEmpty()) {
-                out.println("Remedy: " + remedy(report, condition));
+            if (!remedy(condition).isEmpty()) {
+                out.println("Remedy: " + remedy(condition));
             }
         }
     }
 
     static JsonObject json(StatusReport report) {
+        Assessment assessment = report.assessment();
         return new JsonObject()
-                .put("health", label(report.health()))
-                .put("acceptsWrites", acceptsWrites(report).orElse(null))
-                .put("survivesHostLoss", survives(report).orElse(null))
-                .put("criticalHosts", report.criticalHosts())
+                .put("health", assessment.health().label())
+                .put("acceptsWrites", assessment.acceptsWrites().orElse(null))
+                .put("survivesHostLoss", assessment.survivesHostLoss().orElse(null))
+                .put("criticalHosts", assessment.criticalHosts())
+                .put(
+                        "shards",
+                        assessment.shards().stream().map(StatusOutput::json).toList())
                 .put(
                         "members",
                         report.members().stream().map(StatusOutput::json).toList())
                 .put(
                         "problems",
-                        report.conditions().stream()
+                        assessment.conditions().stream()
                                 .map(condition -> JsonObject.of(
                                         "level", condition.severity().level(),
                                         "code", condition.code(),
                                         "title", condition.title().text(),
                                         "detail", condition.detail().text(),
-                                        "remedy", remedy(report, condition),
+                                        "remedy", remedy(condition),
                                         "nodes", condition.nodes()))
                                 .toList());
     }
 
     /** Returns the JSON for a deployment that could not be reached. */
     static JsonObject json(String error) {
-        return JsonObject.of("health", label(StatusReport.Health.UNKNOWN), "error", error);
+        return JsonObject.of("health", Assessment.Health.UNKNOWN.label(), "error", error);
     }
 
     private static JsonObject json(StatusReport.Member member) {
@@ -88,34 +93,25 @@ final class StatusOutput {
                 .put("disk", member.disk());
     }
 
-    private static String remedy(StatusReport report, Condition condition) {
-        if (condition.advice().isEmpty()) {
-            return condition.severity() == Condition.Severity.INFO ? "" : "Wait, and check again. --wait does that.";
-        } else if (condition.code().equals("node-silent")
-                && !report.absentNodes().isEmpty()) {
-            return condition.advice()
-                    + " If a host is lost for good, start a node on a new one, and then run 'vedette group remove "
-                    + report.absentNodes().getFirst() + "'.";
-        }
-        return condition.advice().text();
+    private static JsonObject json(ShardHealth shard) {
+        return JsonObject.of(
+                "name",
+                shard.group().name(),
+                "master",
+                shard.group().master(),
+                "writes",
+                shard.writes().label(),
+                "criticalHosts",
+                shard.criticalHosts());
     }
 
-    private static Optional<Boolean> acceptsWrites(StatusReport report) {
-        return Optional.of(report.health())
-                .filter(health -> health != StatusReport.Health.UNKNOWN)
-                .map(health -> health != StatusReport.Health.UNAVAILABLE);
-    }
-
-    private static Optional<Boolean> survives(StatusReport report) {
-        return acceptsWrites(report)
-                .map(writes -> writes && report.criticalHosts().isEmpty());
+    private static String remedy(Condition condition) {
+        return condition.advice().isEmpty() && condition.severity() != Condition.Severity.INFO
+                ? "Wait, and check again. --wait does that."
+                : condition.advice().text();
     }
 
     private static String word(Optional<Boolean> answer) {
         return answer.map(yes -> yes ? "yes" : "no").orElse("unknown");
-    }
-
-    private static String label(StatusReport.Health health) {
-        return health.name().toLowerCase(Locale.ROOT);
     }
 }

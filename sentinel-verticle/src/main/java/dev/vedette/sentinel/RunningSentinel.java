@@ -146,7 +146,7 @@ final class RunningSentinel {
     }
 
     SentinelControl control(Context context) {
-        return new SentinelControl(context, runtime, decider, quorum, server.acl());
+        return new SentinelControl(context, runtime, decider, quorum, server);
     }
 
     Future<Void> stop() {

@@ -9,6 +9,7 @@ import dev.vedette.sentinel.decide.Event.Setting;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.quorum.QuorumGroups;
 import dev.vedette.sentinel.serve.SentinelAccess;
+import dev.vedette.sentinel.serve.SentinelServer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -26,14 +27,15 @@ public final class SentinelControl {
     private final RuntimeState runtime;
     private final Decider decider;
     private final QuorumGroups quorum;
-    private final Acl acl;
+    private final SentinelServer server;
 
-    SentinelControl(Context context, RuntimeState runtime, Decider decider, QuorumGroups quorum, Acl acl) {
+    SentinelControl(
+            Context context, RuntimeState runtime, Decider decider, QuorumGroups quorum, SentinelServer server) {
         this.context = context;
         this.runtime = runtime;
         this.decider = decider;
         this.quorum = quorum;
-        this.acl = acl;
+        this.server = server;
     }
 
     /** The port separates sentinels that share a directory. */
@@ -61,9 +63,14 @@ public final class SentinelControl {
                 name, master -> Future.succeededFuture(quorum.status(master).awaitsVote()));
     }
 
+    /** Returns the sections of INFO that describe the monitored masters, their voters and the node. */
+    public Future<String> mastersInfo() {
+        return onLoop(() -> Future.succeededFuture(server.mastersInfo()));
+    }
+
     /** See {@link Acl#manage}. */
     public Future<List<String>> manage(ManagedUsers users) {
-        return onLoop(() -> Future.succeededFuture(acl.manage(users)));
+        return onLoop(() -> Future.succeededFuture(server.acl().manage(users)));
     }
 
     /** Sets the credentials for the master's servers and for the other sentinels. */

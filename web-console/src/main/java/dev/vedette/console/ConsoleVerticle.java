@@ -1,18 +1,11 @@
 package dev.vedette.console;
 
-import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.console.api.Role;
-import dev.vedette.console.client.Nodes;
 import dev.vedette.console.history.Recorder;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverFile;
-import dev.vedette.console.observe.NodeCalls;
-import dev.vedette.console.observe.NodePoller;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.SentinelPoller;
-import dev.vedette.console.probe.PauseProbe;
-import dev.vedette.console.probe.StateProbe;
+import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.HostNode;
@@ -21,19 +14,13 @@ import dev.vedette.console.settings.TrustedHosts;
 import dev.vedette.console.shards.ClusterOperations;
 import dev.vedette.console.shell.Shell;
 import dev.vedette.console.show.ConsoleServer;
-import dev.vedette.wire.bus.MasterSwitched;
-import dev.vedette.wire.bus.NodeStatus;
-import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.tls.TlsException;
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -49,31 +36,18 @@ public final class ConsoleVerticle extends VerticleBase {
     /** Changes within this interval are batched into one update for the browsers. */
     static final long BATCH_MILLIS = 150;
 
-    private static final long TICK_MILLIS = 1000;
-
-    /** The interval at which sentinels are queried for the members of each replication group. */
-    private static final long SENTINEL_POLL_MILLIS = 2000;
-
-    /** The interval instead while the console is not {@linkplain #isAlert alert}. */
-    private static final long UNATTENDED_POLL_MILLIS = 20_000;
-
-    /** The finest resolution of the history. A console that is not alert takes one sample per row. */
-    private static final long FINEST_ROW_MILLIS = 2000;
-
     private final ConsoleOptions options;
     private final ConsoleSettings settings;
     private final TrustedHosts trusted;
-    private final Predicate<String> isRemoved;
+    private final @Nullable HostNode node;
     private final ConsoleTls tls;
     private final int tlsReloadSeconds;
     private final System.Logger log;
     private @Nullable ConsoleServer server;
-    private @Nullable NodePoller poller;
+    private @Nullable DeploymentWatch watch;
     private volatile int port;
     private boolean showing;
-    private long recordedRow;
-    private long eventMillis = System.currentTimeMillis();
-    private long sentinelsPolledMillis;
+
     private Supplier<Future<Void>> saveEvents = Future::succeededFuture;
 
     /** Creates a console without TLS. */
@@ -106,7 +80,7 @@ public final class ConsoleVerticle extends VerticleBase {
         this.options = options;
         this.settings = node == null ? options : new HostedSettings(options, node);
         this.trusted = new TrustedHosts(trustedHosts, options);
-        this.isRemoved = host -> node != null && node.hasRemoved(host);
+        this.node = node;
         this.tls = tls;
         this.tlsReloadSeconds = tlsReloadSeconds;
         this.log = log;
@@ -117,144 +91,96 @@ public final class ConsoleVerticle extends VerticleBase {
         return port;
     }
 
+    /** Returns a verticle that only assesses the node's group, for a node whose console does not run. */
+    @ApiStatus.Internal
+    public Deployable withoutPage() {
+
+        return new HealthVerticle(loop -> watch(loop, certificates(loop)));
+    }
+
+    private ConsoleCertificates certificates(Context loop) throws TlsException {
+        ConsoleCertificates certificates = tls.read(System.getenv());
+        certificates.watch(loop.owner(), tlsReloadSeconds, log);
+        return certificates;
+    }
+
+    private DeploymentWatch watch(Context loop, ConsoleCertificates certificates) {
+        return new DeploymentWatch(loop, settings, options.silentAfterMillis(), trusted, certificates, node);
+    }
+
     @Override
     public Future<?> start() {
         ConsoleCertificates certificates;
         try {
-            certificates = tls.read(System.getenv());
+            certificates = certificates(context);
         } catch (TlsException e) {
             return Future.failedFuture(e);
         }
-        certificates.watch(vertx, tlsReloadSeconds, log);
-        MemberBus bus = MemberBus.of(vertx);
-        DeploymentState cluster = new DeploymentState(
-                options.silentAfterMillis(), System.currentTimeMillis(), ConsoleVerticle::isOfThisHost);
-        Stream.of(options.nodes(), options.sentinels())
-                .flatMap(List::stream)
-                .forEach(address -> cluster.expect(address, System.currentTimeMillis()));
+        DeploymentWatch watching = watch(context, certificates);
+        DeploymentState cluster = watching.state;
         FailoverFile file = new FailoverFile(vertx, options.historyFile(), log);
         cluster.restore(file.read());
-        NodePoller polling = new NodePoller(
-                vertx,
-                settings,
-                trusted,
-                certificates,
-                status -> {
-                    cluster.reported(status, NodeView.Via.POLL, System.currentTimeMillis());
-                    showSoon();
-                },
-                event -> {
-                    if (!cluster.isOnBus(event.sentinel(), System.currentTimeMillis())) {
-                        eventMillis = System.currentTimeMillis();
-                        cluster.recordEvent(event, eventMillis);
-                        showSoon();
-                    }
-                },
-                (address, problem) -> {
-                    cluster.unreachable(address, problem, System.currentTimeMillis());
-                    showSoon();
-                });
-        NodeCalls calls = new NodeCalls(bus, polling, options.commandTimeoutMillis());
-        SentinelPoller sentinelPoller = new SentinelPoller(
-                calls,
-                () -> settings.logins().sentinels(),
-                memberList -> {
-                    cluster.recordMemberList(memberList, System.currentTimeMillis());
-                    showSoon();
-                },
-                cluster::memberListFailed);
-        Nodes nodes = new Nodes(
-                vertx, settings, trusted, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
-        StateProbe stateProbe =
-                new StateProbe(calls, nodes, cluster, System::currentTimeMillis, certificates.nodes() != null);
-        PauseProbe pauseProbe = new PauseProbe(nodes, cluster, System::currentTimeMillis);
         Shell shell = new Shell(
-                nodes,
-                calls,
+                watching.nodes,
+                watching.calls,
                 System::currentTimeMillis,
                 (master, user) -> cluster.failoverRequested(master, user, System.currentTimeMillis()),
                 log);
         ConsoleServer http = new ConsoleServer(vertx, settings, certificates, cluster, System::currentTimeMillis, log);
-        poller = polling;
+        watch = watching;
         server = http;
-
-        MemberBus.Subscription reports = bus.subscribe(NodeStatus.ADDRESS, NodeStatus.class, status -> {
-            trusted.add(status.node());
-            cluster.reported(status, NodeView.Via.BUS, System.currentTimeMillis());
-            showSoon();
-        });
-        MemberBus.Subscription events = bus.subscribe(SentinelEvent.ADDRESS, SentinelEvent.class, event -> {
-            eventMillis = System.currentTimeMillis();
-            cluster.recordBusEvent(event, eventMillis);
-            showSoon();
-        });
-        MemberBus.Subscription switches = bus.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, news -> {
-            cluster.switched(news, System.currentTimeMillis());
-            showSoon();
-        });
         Recorder recorder = new Recorder(vertx, options, System.currentTimeMillis(), log);
         return recorder.restore()
-                .onSuccess(earlier -> {
-                    cluster.restoreEvents(earlier);
-                    saveEvents = () -> recorder.recordEvents(cluster.view(System.currentTimeMillis()));
-                })
-                .compose(restored -> http.listen(api -> {
+                .onSuccess(earlier -> resume(cluster, recorder, earlier))
+                .compose(restored -> http.listen(watching.monitoring, api -> {
                     recorder.mount(api);
                     shell.mount(api);
                     new ClusterOperations(
-                                    context, nodes, certificates.nodes(), options.besideHistory("console-backups"))
+                                    context,
+                                    watching.nodes,
+                                    certificates.nodes(),
+                                    options.besideHistory("console-backups"))
                             .mount(api);
-                    OperatingRoutes.mount(api, vertx, nodes, cluster, pauseProbe::isProbe);
+                    OperatingRoutes.mount(api, vertx, watching.nodes, cluster, watching.pauses::isProbe);
                 }))
                 .compose(opened -> {
                     port = opened;
-                    return Future.all(List.of(reports.known(), events.known(), switches.known()));
-                })
-                .onSuccess(ready -> {
-                    vertx.setPeriodic(TICK_MILLIS, fired -> {
-                        cluster.forgetHosts(isRemoved);
-                        cluster.tick(System.currentTimeMillis());
-                        long row = System.currentTimeMillis() / FINEST_ROW_MILLIS;
-                        if (row == recordedRow
-                                && !isAlert(http, recorder)
-                                && cluster.silentOnBus(System.currentTimeMillis())
-                                        .isEmpty()) {
-                            return;
+                    return watching.start(new DeploymentWatch.Observer() {
+                        @Override
+                        public boolean needsFullRate() {
+                            return http.isAttended() || recorder.hasProblems();
                         }
-                        recordedRow = row;
-                        DeploymentView view = cluster.view(System.currentTimeMillis());
-                        file.keep(view.failovers(), view.nowMillis());
-                        recorder.record(view);
-                        stateProbe.run(view);
-                        pauseProbe.run(view);
-                        shell.tick();
-                        polling.pollAdditionally(extraNodesToPoll(cluster, view));
-                        http.show();
+
+                        @Override
+                        public void viewed(DeploymentView view) {
+                            file.keep(view.failovers(), view.nowMillis());
+                            recorder.record(view);
+                            shell.tick();
+                            http.show();
+                        }
+
+                        @Override
+                        public void changed() {
+                            showSoon();
+                        }
                     });
-                    vertx.setPeriodic(
-                            SENTINEL_POLL_MILLIS / 4,
-                            SENTINEL_POLL_MILLIS,
-                            fired -> pollSentinels(sentinelPoller, cluster, isAlert(http, recorder)));
-                    polling.start(address -> cluster.isOnBus(address, System.currentTimeMillis())
-                            || isRemoved.test(ConsoleOptions.hostOf(address)));
-                    bus.askStatus();
-                    announce();
-                });
+                })
+                .onSuccess(ready -> announce());
     }
 
-    /** Returns false while the console has no user, the deployment is healthy, and no sentinel has recently reported an event. */
-    private boolean isAlert(ConsoleServer http, Recorder recorder) {
-        return http.isAttended()
-                || recorder.hasProblems()
-                || System.currentTimeMillis() - eventMillis < UNATTENDED_POLL_MILLIS;
-    }
-
-    private void pollSentinels(SentinelPoller sentinels, DeploymentState cluster, boolean alert) {
-        long nowMillis = System.currentTimeMillis();
-        if (alert || Math.abs(nowMillis - sentinelsPolledMillis) >= UNATTENDED_POLL_MILLIS) {
-            sentinelsPolledMillis = nowMillis;
-            sentinels.call(cluster.view(nowMillis));
+    /** Continues the history of an earlier run. */
+    private void resume(DeploymentState cluster, Recorder recorder, List<SeenEvent> earlier) {
+        cluster.restoreEvents(earlier);
+        if (recorder.restoredMillis() > 0) {
+            cluster.recordGap(recorder.restoredMillis(), System.currentTimeMillis());
         }
+        // Polling finds its nodes again from the options, but a member of the event bus that is down would stay
+        // unknown.
+        if (vertx.isClustered()
+                || options.nodes().isEmpty() && options.sentinels().isEmpty()) {
+            recorder.unreachable().forEach(cluster::remember);
+        }
+        saveEvents = () -> recorder.recordEvents(cluster.view(System.currentTimeMillis()));
     }
 
     private void announce() {
@@ -281,40 +207,12 @@ public final class ConsoleVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        NodePoller polling = poller;
+        DeploymentWatch watching = watch;
         ConsoleServer http = server;
         return Future.join(
                 saveEvents.get(),
-                polling == null ? Future.succeededFuture() : polling.close(),
+                watching == null ? Future.succeededFuture() : watching.close(),
                 http == null ? Future.succeededFuture() : http.close());
-    }
-
-    /**
-     * Returns the additional nodes to poll: members that stopped reporting on the event bus, plus the nodes discovered
-     * through configured sentinels or in cluster mode.
-     */
-    private List<String> extraNodesToPoll(DeploymentState cluster, DeploymentView view) {
-        long nowMillis = view.nowMillis();
-        Stream<List<String>> throughSentinels = options.sentinels().isEmpty()
-                ? Stream.empty()
-                : Stream.of(cluster.listedBySentinels(nowMillis), replicasOffBus(view));
-        return Stream.concat(
-                        Stream.of(cluster.silentOnBus(nowMillis), cluster.listedByShardMaps(nowMillis)),
-                        throughSentinels)
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
-    }
-
-    /**
-     * Finds replicas through their masters' INFO, because sentinels list neither chained replicas nor those with {@code
-     * replica-announced no}.
-     */
-    private static List<String> replicasOffBus(DeploymentView view) {
-        return view.nodes().stream()
-                .filter(node -> node.role().equals("replica") && node.via() != NodeView.Via.BUS)
-                .map(NodeView::address)
-                .toList();
     }
 
     private void showSoon() {
@@ -327,16 +225,6 @@ public final class ConsoleVerticle extends VerticleBase {
                     http.show();
                 }
             });
-        }
-    }
-
-    /** Returns whether the host is {@code localhost} or one of this machine's IP addresses. Performs no DNS lookup. */
-    private static boolean isOfThisHost(String host) {
-        try {
-            return ConsoleOptions.isLoopback(host)
-                    || NetworkInterface.getByInetAddress(InetAddress.ofLiteral(host)) != null;
-        } catch (IllegalArgumentException | SocketException name) {
-            return false;
         }
     }
 }

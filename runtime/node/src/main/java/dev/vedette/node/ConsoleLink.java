@@ -4,15 +4,18 @@ import dev.vedette.acl.Acl;
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.client.Login;
 import dev.vedette.console.Logins;
+import dev.vedette.console.settings.HealthSource;
 import dev.vedette.console.settings.HostNode;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.controller.node.GroupFollower;
 import dev.vedette.syntax.ByteText;
 import java.security.MessageDigest;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a node's console the current password and members. Thread-safe. */
-record ConsoleLink(NodeAccess access, GroupFollower follower, boolean hasOwnLogin) implements HostNode {
+record ConsoleLink(NodeAccess access, GroupFollower follower, boolean hasOwnLogin, Consumer<HealthSource> onHealth)
+        implements HostNode {
 
     @Override
     public @Nullable NodeLogin login() {
@@ -42,6 +45,11 @@ record ConsoleLink(NodeAccess access, GroupFollower follower, boolean hasOwnLogi
 
     private @Nullable String defaultUser() {
         return follower.group().settings().users().get(Acl.DEFAULT);
+    }
+
+    @Override
+    public void attach(HealthSource health) {
+        onHealth.accept(health);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.vedette.node;
 
 import dev.vedette.assembly.SentinelAssembly;
+import dev.vedette.console.settings.HealthSource;
 import dev.vedette.console.settings.HostNode;
 import dev.vedette.controller.Platform;
 import dev.vedette.controller.group.GroupMap;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -85,6 +87,7 @@ public final class GroupNode {
     private volatile @Nullable SentinelAssembly currentSentinel;
     private volatile Function<String, Future<Void>> stopServer = _ -> Future.succeededFuture();
     private final AtomicBoolean leaving = new AtomicBoolean();
+    private final AtomicReference<@Nullable HealthSource> assessment = new AtomicReference<>();
 
     /**
      * Validates the configuration, and opens the master port. The exceptions' messages are for the operator.
@@ -186,7 +189,7 @@ public final class GroupNode {
      * @param hasOwnLogin whether the operator has given the console credentials for the servers
      */
     public HostNode forConsole(boolean hasOwnLogin) {
-        return new ConsoleLink(access, follower, hasOwnLogin);
+        return new ConsoleLink(access, follower, hasOwnLogin, assessment::set);
     }
 
     /** The server starts last. Until then, another one at its address would pass for it, and may be writing to the same files. */
@@ -277,9 +280,9 @@ public final class GroupNode {
                         sentinelVertx,
                         config.getString("metrics-bind"),
                         config.getInt("metrics-port"),
-                        () -> Future.succeededFuture(forwarder.info()),
                         () -> Future.succeededFuture(""),
-                        new NodeHealth(options.masterName(), control, forwarder, null).checks())
+                        () -> Future.succeededFuture(""),
+                        new NodeHealth(options.masterName(), control, forwarder, null, assessment).extras())
                 .mapEmpty();
     }
 
@@ -381,8 +384,8 @@ public final class GroupNode {
                 .run(node.store())
                 .compose(_ -> node.shutdown(signal))
                 .onFailure(_ -> node.store().setLeaving(false));
-        NodeHealth health = new NodeHealth(options.masterName(), control, forwarder, node.store());
-        return node.start(forwarder::info, health.checks()).onSuccess(_ -> {
+        NodeHealth health = new NodeHealth(options.masterName(), control, forwarder, node.store(), assessment);
+        return node.start(health.extras()).onSuccess(_ -> {
             loop.runOnContext(_ -> follower.reapply());
             WarmUpSwitch.install(config, node, log);
             member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));

@@ -29,12 +29,10 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,24 +138,21 @@ public final class HostedServer {
      * Starts listening, loads the data and begins serving. Fails if the port is in use or the data cannot be loaded.
      */
     public Future<Void> start() {
-        return start(() -> "", Map.of());
+        return start(MonitoringPort.Extras.NONE);
     }
 
-    /**
-     * @param moreInfo returns lines of INFO from the rest of the process, for the metrics
-     * @param moreChecks see {@link MonitoringPort#open}
-     */
-    public Future<Void> start(Supplier<String> moreInfo, Map<String, Supplier<Future<String>>> moreChecks) {
+    /** Like {@link #start()}, with further contents for the metrics port. */
+    public Future<Void> start(MonitoringPort.Extras extras) {
         log.setRole(config.master() == null ? 'M' : 'S');
         Future<Void> locked = dataDirectory.acquire(config.directory());
-        Supplier<Future<String>> info = () -> store.info().map(text -> text + moreInfo.get());
+
         return MonitoringPort.open(
                         vertx,
                         config.getString("metrics-bind"),
                         config.getInt("metrics-port"),
-                        info,
+                        store::info,
                         store::unready,
-                        moreChecks)
+                        extras)
                 .compose(opened -> {
                     monitoring = opened;
                     return parts.start(verticle -> verticle instanceof StoreVerticle

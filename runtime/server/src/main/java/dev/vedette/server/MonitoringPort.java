@@ -21,20 +21,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MonitoringPort {
 
+    /**
+     * The parts of the endpoint that come from the rest of the process. Their futures may complete on any thread.
+     *
+     * @param info further lines of INFO
+     * @param metrics further metrics in the Prometheus text format, with other names
+     * @param checks further routes below {@code /health}; each returns the cause of a failure, or an empty string
+     */
+    public record Extras(
+            Supplier<Future<String>> info,
+            Supplier<Future<Buffer>> metrics,
+            Map<String, Supplier<Future<String>>> checks) {
+
+        public static final Extras NONE =
+                new Extras(() -> Future.succeededFuture(""), () -> Future.succeededFuture(Buffer.buffer()), Map.of());
+    }
+
     private final Vertx vertx;
     private final Supplier<Future<String>> source;
+    private final Extras extras;
     private @Nullable Future<Buffer> pending;
 
-    private MonitoringPort(Vertx vertx, Supplier<Future<String>> source) {
+    private MonitoringPort(Vertx vertx, Supplier<Future<String>> source, Extras extras) {
         this.vertx = vertx;
         this.source = source;
+        this.extras = extras;
     }
 
     /**
      * Serves the INFO text of {@code source}. The future holds null if no port is configured, and fails if it cannot be
      * opened.
-     *
-     * @param moreChecks further routes below {@code /health}; each returns the cause of a failure, or an empty string
      */
     public static Future<@Nullable HttpServer> open(
             Vertx vertx,
@@ -42,13 +58,13 @@ public final class MonitoringPort {
             int port,
             Supplier<Future<String>> source,
             Supplier<Future<String>> unready,
-            Map<String, Supplier<Future<String>>> moreChecks) {
+            Extras extras) {
         if (port == 0) {
             return Future.succeededFuture();
         }
-        MonitoringPort endpoint = new MonitoringPort(vertx, source);
+        MonitoringPort endpoint = new MonitoringPort(vertx, source, extras);
         Router routes = MonitoringRoutes.of(vertx, endpoint::metrics, unready);
-        moreChecks.forEach((name, check) -> MonitoringRoutes.addCheck(vertx, routes, name, check));
+        extras.checks.forEach((name, check) -> MonitoringRoutes.addCheck(vertx, routes, name, check));
         return KeepAlive.enable(vertx.createHttpServer(
                         new HttpServerOptions().setHost(host).setPort(port)))
                 .requestHandler(routes)
@@ -60,9 +76,15 @@ public final class MonitoringPort {
     private Future<Buffer> metrics() {
         Future<Buffer> text = pending;
         if (text == null) {
-            text = source.get()
-                    .compose(info ->
-                            vertx.executeBlocking(() -> InfoMetrics.text(info, System.currentTimeMillis()), false));
+            Future<String> own = source.get();
+            Future<String> moreInfo = extras.info.get();
+            Future<Buffer> moreMetrics = extras.metrics.get();
+            text = Future.fromCompletionStage(
+                            Future.all(own, moreInfo, moreMetrics).toCompletionStage(), vertx.getOrCreateContext())
+                    .compose(_ -> vertx.executeBlocking(
+                            () -> InfoMetrics.text(own.result() + moreInfo.result(), System.currentTimeMillis())
+                                    .appendBuffer(moreMetrics.result()),
+                            false));
             pending = text;
             text.onComplete(made -> pending = null);
         }

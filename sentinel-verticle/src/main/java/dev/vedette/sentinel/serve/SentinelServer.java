@@ -353,6 +353,11 @@ public final class SentinelServer {
         }
     }
 
+    /** Returns the sections of INFO that describe the monitored masters. A server's INFO has none of their fields. */
+    public String mastersInfo() {
+        return server.info(Set.of("sentinel", "masters"));
+    }
+
     /** Returns the output of {@code INFO everything}. */
     public String info() {
         return server.wholeInfo();

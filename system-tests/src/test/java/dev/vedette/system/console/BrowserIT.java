@@ -182,7 +182,7 @@ class BrowserIT {
                 .forEach(sentinel -> TestClient.text(
                         sentinel.port(), "SENTINEL", "SET", DemoPlan.MASTER_NAME, "down-after-milliseconds", "60000"));
         awaitPosted("failover failover");
-        browser.awaitText("#failover-writers", "Writes unavailable for up to");
+        browser.awaitText("#failover-time", "after detection");
         browser.awaitText(".card.silent", ":" + old.port());
         Accessibility.check(browser);
         browser.awaitHolds(

@@ -4,8 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleVerticle;
+import dev.vedette.console.condition.Assessment;
+import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.status.Reading;
+import dev.vedette.console.status.StatusReport;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -68,11 +73,21 @@ final class ConsoleClient implements AutoCloseable {
     }
 
     JsonObject get(String path) throws Exception {
-        return new JsonObject(http.send(
-                        HttpRequest.newBuilder(URI.create(url() + "api/" + path))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString())
-                .body());
+        return new JsonObject(fetch("api/" + path).body());
+    }
+
+    HttpResponse<String> fetch(String path) throws Exception {
+        return http.send(
+                HttpRequest.newBuilder(URI.create(url() + path)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Assesses a deployment without passwords as {@code vedette status} does, independently of the console's state. */
+    Assessment status(List<String> addresses) {
+        return Future.<StatusReport>future(report -> vertx.runOnContext(
+                        _ -> Reading.take(vertx, new ConsoleOptions(), new ConsoleCertificates(null, null), addresses)
+                                .onComplete(report)))
+                .await()
+                .assessment();
     }
 
     /** Returns as soon as the head of the response is there. */

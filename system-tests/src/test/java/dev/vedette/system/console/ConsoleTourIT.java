@@ -1,6 +1,7 @@
 package dev.vedette.system.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,6 +98,7 @@ class ConsoleTourIT {
             }
             if (mode == Mode.QUORUM) {
                 degradedQuorum(tour, redis);
+                twoLosses(tour, redis);
                 recovery(tour, redis);
             }
             // Requests fail while the master is down, and a renamed key is read once more under its old name.
@@ -229,6 +231,25 @@ class ConsoleTourIT {
             browser.awaitText("#headline [data-code=quorum-degraded]", "is not in force");
         });
         configure(redis.master(), "write-quorum", "majority");
+        redis.awaitStable();
+    }
+
+    private void twoLosses(Tour tour, VedetteDeployment redis) {
+        VedetteNode master = redis.master();
+        VedetteNode replica = redis.replicas().getFirst();
+        tour.step("no-spare", () -> {
+            replica.shutdown();
+            browser.awaitText("#quorum .panelhead", "The next loss stops writes");
+            browser.awaitText("#headline [data-code=no-spare]", "Start " + replica.address());
+        });
+        tour.step("outage", () -> {
+            master.shutdown();
+            browser.awaitText("#failover-ongoing", "Writes are unavailable now");
+            browser.awaitText("#history [data-kind=raised] .alert", "");
+            assertFalse(browser.text("#failover").contains("unavailable for"));
+        });
+        replica.restart();
+        master.restart();
         redis.awaitStable();
     }
 

@@ -4,6 +4,7 @@ import dev.vedette.testkit.LongRound;
 import dev.vedette.testkit.Peer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -12,8 +13,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The {@link HealthProperty} for Vedette, Redis and Valkey, with every fault. */
 @Execution(ExecutionMode.CONCURRENT)
-@LongRound("HealthIT")
 class HealthLive {
+
+    @Test
+    void healthyIsTrueOfValkey(@TempDir Path directory) throws Exception {
+        HealthProperty.check(Long.getLong("vedette.peers.seed", 1), directory, Peer.VALKEY9, Peer.VALKEY9, 0, 2);
+    }
+
+    @LongRound("HealthIT, healthyIsTrueOfValkey")
     @ParameterizedTest
     @CsvSource({
         "VEDETTE, VEDETTE, 3",

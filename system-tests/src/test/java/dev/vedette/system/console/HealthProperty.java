@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The property that "healthy" implies that a write succeeds and, where there are sentinels, that a failover is possible. */
@@ -69,6 +70,7 @@ final class HealthProperty {
                     property.awaitHealthy("seed " + seed + ", before " + fault.name());
                     fault.inject().check();
                     property.verify("seed " + seed + ", " + fault.name());
+                    property.assertStatusAgrees("seed " + seed + ", " + fault.name());
                     fault.repair().check();
                 }
                 property.awaitHealthy("seed " + seed + ", at the end");
@@ -105,6 +107,17 @@ final class HealthProperty {
                 }
             });
         }
+    }
+
+    private void assertStatusAgrees(String what) {
+        List<String> seeds = Stream.concat(deployment.sentinels().stream(), Stream.of(deployment.first()))
+                .map(Node::address)
+                .toList();
+        Eventually.holds(
+                "vedette status agrees with the console (" + what + ")",
+                () -> assertEquals(
+                        console.status(seeds).health().label(),
+                        console.get("state").getString("health")));
     }
 
     private static void assertWritable(int port) throws IOException {

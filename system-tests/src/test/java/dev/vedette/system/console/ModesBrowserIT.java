@@ -60,9 +60,7 @@ class ModesBrowserIT {
             look("group-healthy");
             block(group, "group");
             failOver(group.redis(), "group");
-            browser.awaitHolds(
-                    "the outage has one duration",
-                    () -> assertTrue(browser.text("#headline").contains(browser.text("#failover-writers"))));
+            browser.awaitText("#headline", "The next loss stops writes");
             browser.noComplaints();
         }
     }
@@ -94,6 +92,7 @@ class ModesBrowserIT {
             block(cluster, "cluster");
             browser.awaitText("#shards", failOver(cluster.redis(), "cluster").address());
             browser.awaitText("#failover-cause", "unreachable");
+            removesAShardWhoseReplicaIsDown(cluster);
             browser.noComplaints();
         }
     }
@@ -121,6 +120,28 @@ class ModesBrowserIT {
                     .getString("error")
                     .contains("already a master"));
         }
+    }
+
+    /** The shard has just lost a server, which keeps its old map. Afterwards the page's advice is followed. */
+    private void removesAShardWhoseReplicaIsDown(WatchedDeployment cluster) throws Exception {
+        VedetteNode leaving = cluster.redis().master();
+        VedetteNode absent = cluster.redis().servers().stream()
+                .filter(node -> !node.isRunning())
+                .findFirst()
+                .orElseThrow();
+        List<VedetteNode> replicas = cluster.replicasOf(leaving);
+        browser.awaitText("#shards", "The next loss stops writes");
+        browser.click("[data-operation=remove-shard]");
+        browser.choose("#shard-choice", leaving.address());
+        browser.click("#plan-show");
+        confirm("remove-shard");
+        absent.restart();
+        browser.awaitText("#headline", "Spare nodes");
+        awaitHealthy();
+        Stream.concat(Stream.of(leaving, absent), replicas.stream()).forEach(VedetteNode::kill);
+        browser.awaitEqual(
+                "the servers", 6, () -> browser.all("#nodes tbody tr").size());
+        awaitHealthy();
     }
 
     /** The console still reaches every node, so only their reports can reveal the fault. */

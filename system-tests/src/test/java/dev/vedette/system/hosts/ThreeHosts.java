@@ -40,7 +40,7 @@ class ThreeHosts {
     private static final String CUT_OFF = "The console is isolated";
     private static final String NO_MASTER = "No master";
     private static final String SILENT_MASTER = "Master unreachable";
-    private static final String SILENT_HOST = "2 nodes unreachable";
+    private static final String SILENT_HOST = "The next loss stops writes";
 
     @TempDir
     static Path directory;

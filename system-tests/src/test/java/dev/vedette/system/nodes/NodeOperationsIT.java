@@ -67,6 +67,11 @@ class NodeOperationsIT {
             assertStoppedCleanly(group.stop(leader, "TERM"));
             client.assertWrote("stopping the Raft leader");
             assertFalse(group.status(1).getBoolean("survivesHostLoss"));
+            Eventually.match(
+                    "the console counts hosts",
+                    () -> console(group.members().getFirst(), "GET /api/state", ""),
+                    state -> state.contains("The next loss stops writes")
+                            && state.contains("The node on " + group.host(leader) + " is unreachable"));
 
             changeSettings(client);
             group.restart(leader);

@@ -53,9 +53,4 @@ public final class ReplyFields {
         }
         return pairs;
     }
-
-    /** Returns whether the reply is MOVED or ASK. */
-    public static boolean isRedirection(Reply reply) {
-        return reply instanceof Reply.Error(String error) && (error.startsWith("MOVED ") || error.startsWith("ASK "));
-    }
 }

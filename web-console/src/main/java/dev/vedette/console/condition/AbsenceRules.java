@@ -2,11 +2,17 @@ package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.DeploymentView;
+import dev.vedette.console.observe.FamilyGroup;
+import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodeView;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Detects missing nodes, and sentinels that disagree about the master or monitor none. */
 final class AbsenceRules {
@@ -21,9 +27,11 @@ final class AbsenceRules {
     }
 
     /** Returns the conditions. Nodes in {@code blamed} are not reported as missing, because another condition covers them. */
-    static List<Condition> of(DeploymentView view, Set<String> blamed) {
+    static List<Condition> of(DeploymentView view, List<FamilyGroup> groups, Set<String> blamed) {
         AbsenceRules rules = new AbsenceRules(view);
-        Predicate<NodeView> missing = node -> !node.isKnownAlive() && !blamed.contains(node.id());
+        Set<String> covered = new HashSet<>(blamed);
+        groups.stream().filter(FamilyGroup::isOfNodes).forEach(group -> rules.hosts(group, covered));
+        Predicate<NodeView> missing = node -> !node.isKnownAlive() && !covered.contains(node.id());
         Predicate<NodeView> mentioned = node -> node.via() == NodeView.Via.MENTION;
         rules.add(Severity.WARN, "node-silent", missing.and(NodeView::silent));
         rules.add(Severity.WARN, "node-unheard", missing.and(mentioned));
@@ -37,6 +45,35 @@ final class AbsenceRules {
                 node -> !node.silent() && node.info().number("sentinel_masters", -1) == 0);
         view.families().forEach(rules::dissent);
         return rules.found;
+    }
+
+    /** Reports the hosts whose server and sentinel are both unreachable, and adds those processes to {@code covered}. */
+    private void hosts(FamilyGroup group, Set<String> covered) {
+        Map<String, List<NodeView>> byHost = Stream.concat(group.servers().stream(), group.sentinels().stream())
+                .collect(Collectors.groupingBy(node -> NodeId.host(node.id())));
+        List<String> hosts = group.hosts().stream()
+                .filter(host -> byHost.getOrDefault(host, List.of()).stream().noneMatch(NodeView::isKnownAlive))
+                .toList();
+        if (hosts.isEmpty()) {
+            return;
+        }
+        List<String> ids = hosts.stream()
+                .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
+                .map(NodeView::id)
+                .filter(id -> !covered.contains(id))
+                .toList();
+        covered.addAll(ids);
+        found.add(Condition.worded(
+                Severity.WARN,
+                "node-silent",
+                "host-silent",
+                ids,
+                "hosts",
+                TextFormats.listed(hosts),
+                "hostCount",
+                hosts.size(),
+                "first",
+                hosts.getFirst()));
     }
 
     private void add(Severity severity, String code, Predicate<NodeView> applies) {

@@ -24,9 +24,11 @@ final class CommitRules {
 
     /** Returns one condition for all masters without evidence, except those that a known problem already names. */
     static List<Condition> of(DeploymentView view, List<Condition> known) {
+        boolean votersDecide =
+                known.stream().noneMatch(problem -> problem.code().matches("no-quorum|voters-leaderless"));
         List<NodeView> unconfirmed = view.nodes().stream()
                 .filter(node -> node.role().equals("master") && node.isReporting())
-                .filter(master -> !isConfirmed(master, view.nowMillis()))
+                .filter(master -> !isConfirmed(master, votersDecide, view.nowMillis()))
                 .filter(master -> known.stream()
                         .noneMatch(problem -> problem.severity() == Severity.ALERT
                                 && problem.nodes().contains(master.id())))
@@ -36,15 +38,17 @@ final class CommitRules {
                 : List.of(Condition.of(Severity.UNKNOWN, "commit-unconfirmed", TextFormats.ids(unconfirmed)));
     }
 
-    private static boolean isConfirmed(NodeView master, long nowMillis) {
+    private static boolean isConfirmed(NodeView master, boolean votersDecide, long nowMillis) {
         QuorumFields quorum = QuorumFields.of(master.info());
         boolean isFresh = master.problem().isEmpty() && nowMillis - master.seenMillis() <= REPORT_AGE_MILLIS_MAX;
         if (!quorum.isActive()) {
             return isFresh || !master.isClusterNode();
         }
-        return isFresh
-                && !master.commitsStalled()
-                && acknowledging(master.info()) >= quorum.inSync().size() - 1;
+        // The voters soon take a stopped replica out of the in-sync set. Without them, writes wait for it.
+        long copies = votersDecide && quorum.minimum() > 0
+                ? Math.min(quorum.minimum(), quorum.inSync().size())
+                : quorum.inSync().size();
+        return isFresh && !master.commitsStalled() && acknowledging(master.info()) >= copies - 1;
     }
 
     /** Counts the replicas instead of matching them, because the in-sync set may list them under other addresses. */

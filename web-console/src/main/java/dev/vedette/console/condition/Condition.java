@@ -1,5 +1,7 @@
 package dev.vedette.console.condition;
 
+import dev.vedette.console.observe.DeploymentView;
+import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +42,28 @@ public record Condition(
                 Message.of(wording + ".detail", all),
                 Message.of(wording + ".advice", all),
                 nodes);
+    }
+
+    /** Returns whether writes to the groups that this condition concerns fail. */
+    boolean stopsWrites(DeploymentView view) {
+        return switch (code) {
+            case "apply-failed" -> false;
+            case "writes-paused", "master-demoted" -> true;
+            // An isolated observer can still write to the masters that it reaches.
+            case "console-cut-off" ->
+                FamilyGroup.of(view).stream().map(FamilyGroup::master).anyMatch(nodes::contains);
+            default -> severity == Severity.ALERT;
+        };
+    }
+
+    /** A sentinel's condition concerns every group that it monitors, unless the condition names one. */
+    public boolean concerns(FamilyGroup group) {
+        return switch (code) {
+            case "sentinel-dissents", "no-spare" ->
+                group.name().equals(detail.parameters().getString("name"));
+            default ->
+                Conditions.OF_THE_CONSOLE.contains(code) || nodes.stream().anyMatch(group::has);
+        };
     }
 
     /** Ordered from most to least severe. */

@@ -1,12 +1,13 @@
 package dev.vedette.console.condition;
 
-import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.text.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -39,13 +40,18 @@ public final class ConditionJson {
                 json.getJsonArray("nodes").stream().map(String::valueOf).toList());
     }
 
-    /** Lists each replication group with its members and its most severe condition. */
-    public static JsonArray families(DeploymentView view, List<Condition> conditions) {
+    /** Lists each replication group with its members, its conditions and its health. A spare server's {@code writes} is unknown. */
+    public static JsonArray families(Assessment assessment) {
+        Map<String, ShardHealth> shards = new HashMap<>();
+        assessment.shards().forEach(shard -> shards.put(shard.group().name(), shard));
         JsonArray families = new JsonArray();
-        for (FamilyGroup family : FamilyGroup.of(view)) {
-            Optional<Condition> worst = conditions.stream()
-                    .filter(condition -> concerns(condition, family))
-                    .findFirst();
+        for (FamilyGroup family : FamilyGroup.of(assessment.view())) {
+            List<Condition> conditions = assessment.conditions().stream()
+                    .filter(condition -> condition.concerns(family))
+                    .toList();
+            Optional<Condition> worst = conditions.stream().findFirst();
+            ShardHealth shard =
+                    shards.getOrDefault(family.name(), new ShardHealth(family, ShardHealth.Writes.UNKNOWN, List.of()));
             families.add(worst.map(Condition::title)
                     .orElse(Message.NONE)
                     .putInto(new JsonObject(), "title")
@@ -55,27 +61,15 @@ public final class ConditionJson {
                     .put(
                             "level",
                             worst.map(condition -> condition.severity().level()).orElse("ok"))
+                    .put(
+                            "codes",
+                            conditions.stream().map(Condition::code).distinct().toList())
+                    .put("writes", shard.writes().label())
+                    .put("criticalHosts", shard.criticalHosts())
+                    .put("hosts", family.hosts())
                     .put("members", TextFormats.ids(family.servers()))
                     .put("sentinels", TextFormats.ids(family.sentinels())));
         }
         return families;
-    }
-
-    /**
-     * A sentinel's condition affects every group that it monitors. A disagreement about the master affects only that
-     * master's group.
-     */
-    private static boolean concerns(Condition condition, FamilyGroup family) {
-        if (Conditions.OF_THE_CONSOLE.contains(condition.code())) {
-            return true;
-        }
-        if (!condition.code().equals("sentinel-dissents")) {
-            return condition.nodes().stream().anyMatch(family::has);
-        }
-        return family.sentinels().stream()
-                .filter(sentinel -> condition.nodes().contains(sentinel.id()))
-                .flatMap(sentinel -> sentinel.sentinelViews().stream())
-                .anyMatch(sentinelView -> sentinelView.master().equals(family.name())
-                        && !sentinelView.address().equals(family.master()));
     }
 }

@@ -22,19 +22,20 @@ import java.util.stream.Collectors;
  * <p>Invariant: if no condition is more severe than {@link Severity#INFO}, every master accepts writes and every monitored group can fail
  * over, as of the latest reports. Missing information yields {@link Severity#UNKNOWN}.
  */
-public final class Conditions {
+final class Conditions {
     /** Codes of the conditions that put the state of every group in doubt. */
     static final Set<String> OF_THE_CONSOLE = Set.of("checking", "console-cut-off");
 
     private Conditions() {}
 
     /** Returns the current conditions; empty if the deployment is healthy. */
-    public static List<Condition> of(DeploymentView view) {
+    static List<Condition> of(Members members) {
+        DeploymentView view = members.view();
         if (view.nodes().isEmpty()) {
             return List.of(Condition.of(
                     view.reach() == Reach.SETTLING ? Severity.UNKNOWN : Severity.WARN, "no-nodes", List.of()));
         }
-        List<FamilyGroup> groups = FamilyGroup.of(view);
+        List<FamilyGroup> groups = members.groups();
         List<Condition> found = new ArrayList<>();
         List<NodeView> silent = view.nodes().stream().filter(NodeView::silent).toList();
         switch (view.reach()) {
@@ -51,7 +52,7 @@ public final class Conditions {
         // Nodes that a master condition already names. Later rules skip the consequences of that failure.
         Set<String> blamed = new HashSet<>();
         if (view.reach() == Reach.CONNECTED || view.reach() == Reach.SETTLING) {
-            List<Condition> ofMasters = MasterRules.of(view, groups);
+            List<Condition> ofMasters = MasterRules.of(view, members.shards());
             ofMasters.forEach(condition -> blamed.addAll(condition.nodes()));
             ofMasters.stream()
                     .filter(condition -> !suspectsWaitingMaster(condition, view))
@@ -70,7 +71,7 @@ public final class Conditions {
                         refusing.getFirst().problem()));
             }
         });
-        found.addAll(WriteRules.of(view));
+        found.addAll(WriteRules.of(members));
         for (FamilyGroup group : groups) {
             if (found.stream()
                     .noneMatch(known ->
@@ -78,18 +79,21 @@ public final class Conditions {
                 new FailoverReadiness(view, group).blockedByVoters().ifPresent(found::add);
             }
         }
-        found.addAll(ShardConditions.of(view));
+        found.addAll(ShardConditions.of(members));
         found.addAll(ServerRules.of(view, groups, blamed));
         List<Condition> ofFailover = groups.stream()
                 .filter(group -> group.guarded() && !blamed.contains(group.master()))
                 .flatMap(group -> new FailoverReadiness(view, group).condition().stream())
                 .toList();
         if (view.reach() == Reach.CONNECTED) {
-            found.addAll(AbsenceRules.of(view, blamed));
+            found.addAll(AbsenceRules.of(view, groups, blamed));
             found.addAll(ofFailover);
         }
         found.addAll(ZoneRules.of(view));
         Transition.explain(found, view, groups);
+        if (view.reach() == Reach.CONNECTED) {
+            found.addAll(0, lackOfSpares(members, found));
+        }
         found.addAll(CommitRules.of(view, found));
         if (found.stream().allMatch(condition -> condition.severity() == Severity.INFO)
                 && (isUnsure(view) || !ofFailover.isEmpty())) {
@@ -97,6 +101,18 @@ public final class Conditions {
         }
         found.sort(Comparator.comparing(Condition::severity));
         return List.copyOf(found);
+    }
+
+    /** Skips the shards that have a worse problem: their writes fail already, or no failover is possible. */
+    private static List<Condition> lackOfSpares(Members members, List<Condition> known) {
+        return members.shards().stream()
+                .filter(group -> ShardHealth.writes(members.view(), group, known) == ShardHealth.Writes.YES)
+                .filter(group -> !group.guarded()
+                        || new FailoverReadiness(members.view(), group)
+                                .obstacle()
+                                .isEmpty())
+                .flatMap(group -> new HostLoss(members, group).lackOfSpare().stream())
+                .toList();
     }
 
     /** Sentinels report a master that waits for its role as down, although they reach it. {@link WriteRules} gives the cause. */

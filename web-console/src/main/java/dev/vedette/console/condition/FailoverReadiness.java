@@ -180,14 +180,7 @@ final class FailoverReadiness {
     }
 
     private Stream<Map<String, String>> lines(NodeView sentinel, String prefix) {
-        return allLines(sentinel, prefix).filter(line -> group.name().equals(line.get("name")));
-    }
-
-    /** Returns the sentinel's numbered lines with this prefix, for all of its groups. */
-    static Stream<Map<String, String>> allLines(NodeView sentinel, String prefix) {
-        return sentinel.info().sections().getOrDefault("Sentinel", Map.of()).entrySet().stream()
-                .filter(field -> field.getKey().matches(prefix + "\\d+"))
-                .map(field -> InfoFields.parts(field.getValue()));
+        return sentinel.sentinelLines(prefix).filter(line -> group.name().equals(line.get("name")));
     }
 
     private boolean isQuorumMode() {

@@ -3,6 +3,7 @@ package dev.vedette.console.condition;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverRecord;
+import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.Optional;
@@ -26,12 +27,9 @@ public record Headline(
         others = List.copyOf(others);
     }
 
-    public static Headline of(DeploymentView view) {
-        return of(view, Conditions.of(view));
-    }
-
-    /** Summarizes the conditions of this view. */
-    public static Headline of(DeploymentView view, List<Condition> conditions) {
+    public static Headline of(Assessment assessment) {
+        DeploymentView view = assessment.view();
+        List<Condition> conditions = assessment.conditions();
         Optional<Condition> news = news(view);
         if (!conditions.isEmpty() && conditions.getFirst().severity() != Severity.INFO) {
             Condition worst = conditions.getFirst();
@@ -54,20 +52,21 @@ public record Headline(
                 count(view, "replica"),
                 "sentinels",
                 count(view, "sentinel"));
+        int hosts = assessment.shards().stream()
+                .mapToInt(shard -> shard.group().hosts().size())
+                .sum();
         return new Headline(
                 conditions.isEmpty() ? "ok" : "info",
                 Message.of("healthy.title"),
-                counts,
+                hosts == 0 ? counts : Message.of("healthy.hosts", "hosts", hosts, "counts", counts),
                 Message.NONE,
                 conditions,
                 news);
     }
 
-    /** Describes a completed failover: the new master, the cause, the downtime and any lost writes. */
+    /** Describes a completed failover: the new master, the cause, the duration and any lost writes. */
     public static Condition story(FailoverRecord failover) {
-        Message outage = failover.writersMillis() < 0
-                ? Message.of("failover.duration", "seconds", TextFormats.seconds(failover.durationMillis()))
-                : Message.of("failover.outage", "seconds", TextFormats.seconds(failover.writersMillis()));
+        Message duration = Message.of("failover.duration", "seconds", TextFormats.seconds(failover.durationMillis()));
         Message lost = failover.lostWrites() == 0
                 ? Message.NONE
                 : Message.of("failover.lost", "writes", failover.lostWrites());
@@ -84,7 +83,7 @@ public record Headline(
                 "cause",
                 failover.cause(),
                 "outage",
-                outage.and(lost));
+                duration.and(lost));
     }
 
     private static Optional<Condition> news(DeploymentView view) {
@@ -92,6 +91,7 @@ public record Headline(
                 .findFirst()
                 .filter(failover -> view.reach() == DeploymentView.Reach.CONNECTED
                         && view.nowMillis() - failover.lastMillis() < NEWS_MILLIS)
+                .filter(failover -> isCurrent(failover, view))
                 .flatMap(failover -> switch (failover.phase()) {
                     case DONE -> Optional.of(story(failover));
                     case CLEARED ->
@@ -103,6 +103,16 @@ public record Headline(
                                 failover.master()));
                     default -> Optional.<Condition>empty();
                 });
+    }
+
+    /** The console misses the failovers that happen while it is stopped or partitioned. */
+    private static boolean isCurrent(FailoverRecord failover, DeploymentView view) {
+        String master = failover.phase() == FailoverRecord.Phase.DONE ? failover.newMaster() : failover.oldMaster();
+        // Sentinels announce a failover before their reports show it.
+        boolean announced = view.nowMillis() - failover.lastMillis() < Transition.ROLE_CHANGE_MILLIS;
+        return announced
+                || FamilyGroup.of(view).stream()
+                        .anyMatch(group -> group.master().equals(master));
     }
 
     private static long count(DeploymentView view, String role) {

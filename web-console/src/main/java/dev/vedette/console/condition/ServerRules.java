@@ -63,7 +63,7 @@ public final class ServerRules {
                                 "aof_last_bgrewrite_status",
                                 "sentinel_last_save_status")
                         .anyMatch(field -> node.info().text(field).equals("err"))
-                || FailoverReadiness.allLines(node, "quorum").anyMatch(ServerRules::hasDiskError);
+                || node.sentinelLines("quorum").anyMatch(ServerRules::hasDiskError);
     }
 
     /** Before a voter has a map, its state is also {@code error} if the master refuses it. */

@@ -10,6 +10,8 @@ import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,15 +20,17 @@ import java.util.stream.Stream;
 final class ShardConditions {
     private ShardConditions() {}
 
-    static List<Condition> of(DeploymentView view) {
+    static List<Condition> of(Members members) {
+        DeploymentView view = members.view();
         List<Condition> found = new ArrayList<>();
         List<NodeView> masters = view.nodes().stream()
                 .filter(node -> node.isReporting()
                         && node.isClusterNode()
                         && node.role().equals("master")
-                        && node.replacedBy().isEmpty())
+                        && node.replacedBy().isEmpty()
+                        && members.holdsData(node))
                 .toList();
-        List<ShardMap> maps = view.shardMaps();
+        List<ShardMap> maps = members.maps();
         Set<String> uncovered = new HashSet<>();
         for (ShardMap map : maps) {
             if (map.assignedSlots() < SlotSet.SLOTS) {
@@ -37,12 +41,7 @@ final class ShardConditions {
             }
         }
         Set<String> mapped = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
-        List<String> spares = masters.stream()
-                .filter(node -> !mapped.contains(node.id())
-                        && node.probed().shards() != null
-                        && node.probed().shards().isLoneAndEmpty())
-                .map(NodeView::id)
-                .toList();
+
         add(
                 found,
                 Severity.ALERT,
@@ -53,25 +52,28 @@ final class ShardConditions {
                         .flatMap(shard -> shard.master().stream())
                         .filter(master -> master.health().startsWith("fail"))
                         .map(ShardMap.Member::id));
-        down(
-                found,
-                masters.stream()
-                        .filter(node -> node.probed().clusterState().equals("fail")
-                                && !uncovered.contains(node.id())
-                                && !spares.contains(node.id()))
-                        .toList(),
-                view);
+        List<NodeView> failing = masters.stream()
+                .filter(node -> node.probed().clusterState().equals("fail") && !uncovered.contains(node.id()))
+                .toList();
+        down(found, failing.stream().filter(node -> !serves(node)).toList(), view);
+        if (!failing.isEmpty() && found.isEmpty()) {
+            // They serve their own slots, but know of a failed shard that no report has shown yet.
+            found.add(Condition.of(Severity.UNKNOWN, "cluster-impaired", TextFormats.ids(failing)));
+        }
         view.nodes().stream()
                 .filter(node ->
                         node.isResponsive() && maps.contains(node.probed().shards()))
                 .forEach(node -> voters(found, node, view));
-        add(found, Severity.INFO, "cluster-spare", spares.stream());
+        spares(found, members.spares());
         add(
                 found,
                 Severity.UNKNOWN,
                 "cluster-unknown",
-                masters.stream()
-                        .filter(node -> node.probed().clusterState().isEmpty() || maps.isEmpty())
+                Stream.concat(
+                                masters.stream()
+                                        .filter(node ->
+                                                node.probed().clusterState().isEmpty() || maps.isEmpty()),
+                                members.undecided().stream())
                         .map(NodeView::id));
         // These nodes have just been discovered, and the first poll is still pending.
         add(
@@ -89,6 +91,23 @@ final class ShardConditions {
                                 !shard.slots().isEmpty() && shard.members().size() == 1)
                         .map(shard -> shard.members().getFirst().id()));
         return found;
+    }
+
+    /** A server that was down while its shard was removed has not been reset. */
+    private static void spares(List<Condition> found, List<NodeView> spares) {
+        Map<Boolean, List<NodeView>> byReset = spares.stream()
+                .filter(NodeView::isReporting)
+                .collect(Collectors.partitioningBy(
+                        node -> Objects.requireNonNull(node.probed().shards()).isLoneAndEmpty()));
+        byReset.forEach((reset, nodes) -> {
+            if (!nodes.isEmpty()) {
+                found.add(Condition.worded(
+                        Severity.INFO,
+                        "cluster-spare",
+                        reset ? "cluster-spare" : "cluster-spare.removed",
+                        TextFormats.ids(nodes)));
+            }
+        });
     }
 
     /** Reports the masters whose {@code cluster_state} is {@code fail}. The cluster is down only if none of its shards serves. */
@@ -110,7 +129,7 @@ final class ShardConditions {
     }
 
     /** With a write quorum, a master also reports {@code fail} for another shard that cannot commit, but keeps serving its own slots. */
-    private static boolean serves(NodeView master) {
+    static boolean serves(NodeView master) {
         QuorumFields quorum = QuorumFields.of(master.info());
         boolean commits = !quorum.status().isEmpty()
                 && !quorum.isBlocked()

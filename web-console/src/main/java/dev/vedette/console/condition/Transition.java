@@ -126,7 +126,9 @@ enum Transition {
         long nowMillis = view.nowMillis();
         return switch (this) {
             case STARTING ->
-                servers.stream().allMatch(Transition::isNew) && servers.stream().anyMatch(Transition::isForming);
+                servers.stream().allMatch(Transition::isNew)
+                        && servers.stream().anyMatch(Transition::isForming)
+                        && servers.stream().noneMatch(Transition::hasLostQuorum);
             case ROLES_CHANGING ->
                 servers.stream()
                         .anyMatch(node -> nowMillis - node.changes().roleMillis() < ROLE_CHANGE_MILLIS
@@ -146,6 +148,19 @@ enum Transition {
                         && !server.changes().hasRestarted()
                         && server.info().number("uptime_in_seconds", START_SECONDS) < START_SECONDS
                         && !QuorumFields.of(server.info()).blockedCode().equals("not_promoted");
+    }
+
+    /** Returns whether the reason for a master's blocked writes shows that it has had its quorum, also to an observer that is new. */
+    private static boolean hasLostQuorum(NodeView server) {
+        QuorumFields quorum = QuorumFields.of(server.info());
+        return quorum.status().equals("blocked")
+                && switch (quorum.blockedCode()) {
+                    case "replicas_unresponsive", "waiting_for_voters" -> true;
+                    // A cluster's shard starts with one copy, whereas a group waits for its replicas before it
+                    // activates the quorum.
+                    case "too_few_copies" -> !server.isClusterNode();
+                    default -> false;
+                };
     }
 
     private static boolean isForming(NodeView server) {

@@ -1,7 +1,6 @@
 package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
 import dev.vedette.console.observe.QuorumFields;
@@ -22,12 +21,13 @@ final class WriteRules {
         this.info = master.info();
     }
 
-    static List<Condition> of(DeploymentView view) {
-        return view.nodes().stream()
+    static List<Condition> of(Members members) {
+        return members.view().nodes().stream()
                 .filter(node -> node.role().equals("master")
                         && node.replacedBy().isEmpty()
                         && !node.silent()
-                        && node.isKnownAlive())
+                        && node.isKnownAlive()
+                        && members.holdsData(node))
                 .flatMap(node -> new WriteRules(node).evaluate().stream())
                 .toList();
     }

@@ -7,7 +7,7 @@ import dev.vedette.console.observe.SentinelPoller;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reports the voters' warnings that the loss of one availability zone would stop writes or failovers. */
+/** Reports the voters' warnings about availability zones. They are notices, because they describe a layout rather than a fault. */
 final class ZoneRules {
 
     private ZoneRules() {}
@@ -23,7 +23,7 @@ final class ZoneRules {
                 .flatMap(warnings -> Stream.of(warnings.split(" \\| ")))
                 .filter(warning -> !warning.isEmpty())
                 .distinct()
-                .map(warning -> Condition.of(Severity.WARN, "zone-risk", namedIn(warning, view), "warning", warning))
+                .map(warning -> Condition.of(Severity.INFO, "zone-risk", namedIn(warning, view), "warning", warning))
                 .toList();
     }
 

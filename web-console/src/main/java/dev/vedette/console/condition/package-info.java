@@ -1,8 +1,8 @@
 /**
- * Rules that detect problems in the deployment.
+ * The one assessment of health: whether each shard accepts writes, which losses it would survive, and each problem with its remedy.
  *
- * <p>In: a {@link dev.vedette.console.observe.DeploymentView}. Out: a list of {@link
- * dev.vedette.console.condition.Condition}, most severe first, and the {@link dev.vedette.console.condition.Headline}.
+ * <p>In: a {@link dev.vedette.console.observe.DeploymentView}. Out: an {@link
+ * dev.vedette.console.condition.Assessment}, and its {@link dev.vedette.console.condition.Headline}.
  * The rules are pure functions and may run on any thread.
  */
 @ApiStatus.Internal

@@ -1,8 +1,9 @@
 package dev.vedette.console.history;
 
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.condition.Condition;
-import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.Headline;
+import dev.vedette.console.condition.ShardHealth;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverRecord;
 import java.time.Duration;
@@ -30,12 +31,13 @@ final class Alerts {
     private static final int KEPT_MAX = 2000;
 
     private static final String MASTER_LOST = "master-silent";
+    private static final String NODE_LOST = "node-silent";
     /** Conditions that are successive stages of one outage, and so share an alert. */
     private static final Set<String> OUTAGE =
             Set.of(MASTER_LOST, "master-suspected", "master-down", "failover-election", "failover-promotion");
 
-    /** Problems that can be resolved while their node is still unreachable. */
-    private static final Set<String> ENDS_WITHOUT_NODE = Set.of(
+    /** Problems of a shard. They are resolved once it accepts writes, even if their node is still unreachable. */
+    private static final Set<String> OF_THE_SHARD = Set.of(
             MASTER_LOST,
             "outage",
             "writes-refused",
@@ -45,9 +47,11 @@ final class Alerts {
             "no-quorum",
             "no-candidate",
             "cluster-down",
-            "slots-unassigned",
-            "console-cut-off",
-            "no-answer-yet");
+            "shard-failed",
+            "slots-unassigned");
+
+    /** Problems that are resolved as soon as they are absent. */
+    private static final Set<String> OF_THE_CONSOLE = Set.of("console-cut-off", "no-answer-yet");
 
     private record Problem(String code, String node) {}
 
@@ -69,6 +73,17 @@ final class Alerts {
         keep(alert, startedMillis);
     }
 
+    /** Returns the nodes that unresolved alerts report as unreachable, each with the start of its alert. */
+    Map<String, Long> unreachable() {
+        Map<String, Long> nodes = new HashMap<>();
+        open.keySet().stream()
+                .filter(alert -> Set.of(NODE_LOST, MASTER_LOST, "master-suspected", "master-down", "outage")
+                        .contains(alert.condition().code()))
+                .forEach(alert ->
+                        alert.condition().nodes().forEach(node -> nodes.putIfAbsent(node, alert.sinceMillis())));
+        return nodes;
+    }
+
     /** Returns the alerts with a greater ID, oldest first. */
     List<Alert> after(long id) {
         return kept.stream().filter(alert -> alert.id() > id).toList();
@@ -82,7 +97,8 @@ final class Alerts {
     /** Evaluates a view and returns the new alerts. */
     List<Alert> observe(DeploymentView view) {
         long before = latestId;
-        List<Condition> conditions = Conditions.of(view).stream()
+        Assessment assessment = Assessment.of(view);
+        List<Condition> conditions = assessment.conditions().stream()
                 .filter(condition -> condition.severity().compareTo(Condition.Severity.WARN) <= 0
                         && !condition.code().equals("failover-turning"))
                 // Right after the console starts, no node has had time to report.
@@ -93,13 +109,15 @@ final class Alerts {
         present.forEach(problem -> presentSince.putIfAbsent(problem, view.nowMillis()));
         conditions.forEach(condition -> raise(condition, view.nowMillis()));
         announceFailovers(view);
-        resolve(view);
+        resolve(assessment);
         kept.removeIf(alert -> view.nowMillis() - alert.atMillis() > KEEP_MILLIS);
         return after(before);
     }
 
     private static Stream<Problem> problems(Condition condition) {
-        String code = OUTAGE.contains(condition.code()) ? MASTER_LOST : condition.code();
+        String code = OUTAGE.contains(condition.code())
+                ? MASTER_LOST
+                : condition.code().replace("node-unheard", NODE_LOST);
         return (condition.nodes().isEmpty() ? Stream.of("") : condition.nodes().stream())
                 .map(node -> new Problem(code, node));
     }
@@ -119,10 +137,12 @@ final class Alerts {
                 .ifPresent(since -> add(Alert.Kind.RAISED, nowMillis, since, condition));
     }
 
-    private void resolve(DeploymentView view) {
-        long nowMillis = view.nowMillis();
-        open.replaceAll((alert, lastMillis) ->
-                problems(alert.condition()).anyMatch(problem -> mayPersist(problem, view)) ? nowMillis : lastMillis);
+    private void resolve(Assessment assessment) {
+        long nowMillis = assessment.view().nowMillis();
+        open.replaceAll(
+                (alert, lastMillis) -> problems(alert.condition()).anyMatch(problem -> mayPersist(problem, assessment))
+                        ? nowMillis
+                        : lastMillis);
         new LinkedHashMap<>(open).forEach((alert, lastMillis) -> {
             if (nowMillis - lastMillis >= RESOLVE_MILLIS) {
                 add(Alert.Kind.RESOLVED, lastMillis, alert.sinceMillis(), alert.condition());
@@ -133,17 +153,20 @@ final class Alerts {
     /**
      * Returns whether the problem may still exist. Losing contact with a node does not resolve that node's problems.
      */
-    private boolean mayPersist(Problem problem, DeploymentView view) {
-        return presentSince.containsKey(problem)
-                || view.reach() != DeploymentView.Reach.CONNECTED
-                || problem.code().equals(MASTER_LOST) && presentSince.containsKey(new Problem("outage", problem.node()))
-                || Set.of("writes-refused", "quorum-blocked", "no-quorum", "no-candidate")
-                                .contains(problem.code())
-                        && Stream.of(MASTER_LOST, "outage")
-                                .anyMatch(code -> presentSince.containsKey(new Problem(code, problem.node())))
-                || !ENDS_WITHOUT_NODE.contains(problem.code())
-                        && view.nodes().stream()
-                                .anyMatch(node -> node.silent() && node.id().equals(problem.node()));
+    private boolean mayPersist(Problem problem, Assessment assessment) {
+        DeploymentView view = assessment.view();
+        if (presentSince.containsKey(problem) || view.reach() != DeploymentView.Reach.CONNECTED) {
+            return true;
+        } else if (OF_THE_SHARD.contains(problem.code())) {
+            return assessment.shards().stream()
+                    .filter(shard -> shard.group().has(problem.node()))
+                    .anyMatch(shard -> shard.writes() == ShardHealth.Writes.NO
+                            || shard.writes() == ShardHealth.Writes.UNKNOWN && shard.isRunning());
+        }
+        return !OF_THE_CONSOLE.contains(problem.code())
+                && view.node(problem.node())
+                        .filter(node -> node.silent() || !node.isKnownAlive())
+                        .isPresent();
     }
 
     private void announceFailovers(DeploymentView view) {
@@ -152,7 +175,7 @@ final class Alerts {
         for (FailoverRecord failover : view.failovers().reversed()) {
             long ageMillis = view.nowMillis()
                     - failover.milestones().getOrDefault(FailoverRecord.Step.SWITCHED, failover.lastMillis());
-            // Wait before announcing: the downtime is known only after the new master has reported.
+            // Wait before announcing: the old master's report can still add lost writes.
             boolean due = failover.phase() == FailoverRecord.Phase.DONE
                     && ageMillis >= RAISE_MILLIS
                     && ageMillis < NEWS_MILLIS;

@@ -56,6 +56,9 @@ public final class Recorder {
     /** The sequence number of the first event that is not on disk yet. */
     private long nextEvent;
 
+    /** The time of the latest chart row on disk at the start; 0 if there is none. */
+    private long restoredMillis;
+
     public Recorder(Vertx vertx, ConsoleSettings options, long nowMillis, System.Logger log) {
         this.vertx = vertx;
         this.alerts = new Alerts(nowMillis);
@@ -98,8 +101,10 @@ public final class Recorder {
     private Future<List<SeenEvent>> replayJournals() {
         return vertx.executeBlocking(() -> {
             // A trend's last, incomplete row was never written, so it is rebuilt from the finer trends.
-            journals.forEach((trend, journal) -> journal.replay(row ->
-                    trends.subList(trends.indexOf(trend), trends.size()).forEach(coarser -> coarser.restore(row))));
+            journals.forEach((trend, journal) -> journal.replay(row -> {
+                trends.subList(trends.indexOf(trend), trends.size()).forEach(coarser -> coarser.restore(row));
+                restoredMillis = Math.max(restoredMillis, row.getLong("at"));
+            }));
             if (alertJournal != null) {
                 alertJournal.replay(entry -> alerts.restore(Alert.of(entry)));
             }
@@ -117,6 +122,16 @@ public final class Recorder {
             }
             return List.copyOf(events);
         });
+    }
+
+    /** Returns when the earlier run last recorded a view, or 0 if there was none. */
+    public long restoredMillis() {
+        return restoredMillis;
+    }
+
+    /** Returns the nodes that unresolved alerts report as unreachable, each with the start of its alert. */
+    public Map<String, Long> unreachable() {
+        return alerts.unreachable();
     }
 
     /** Records a view; call it once per second. Completes when the new entries have been written. */

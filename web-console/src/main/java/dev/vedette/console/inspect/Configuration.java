@@ -1,5 +1,6 @@
 package dev.vedette.console.inspect;
 
+import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Secrets;
 import dev.vedette.console.client.Escapes;
@@ -34,6 +35,13 @@ public final class Configuration {
             "cluster-announce-tls-port",
             "cluster-announce-bus-port",
             "cluster-announce-hostname",
+            "cluster-announce-human-nodename",
+            "cluster-announce-client-ipv4",
+            "cluster-announce-client-ipv6",
+            "cluster-announce-client-port",
+            "cluster-announce-client-tls-port",
+            "bind-source-addr",
+            "metrics-bind",
             "availability-zone",
             "tls-port",
             "metrics-port",
@@ -46,6 +54,21 @@ public final class Configuration {
             "replicaof",
             "replica-announce-ip",
             "replica-announce-port");
+
+    /** Second names that follow no pattern, with the name under which the setting is shown. */
+    private static final Map<String, String> ALIASES = Map.of(
+            "lua-time-limit",
+            "busy-reply-threshold",
+            "primaryuser",
+            "masteruser",
+            "primaryauth",
+            "masterauth",
+            "commandlog-execution-slower-than",
+            "slowlog-log-slower-than",
+            "commandlog-slow-execution-max-len",
+            "slowlog-max-len",
+            "lua-enable-insecure-api",
+            "lua-enable-deprecated-api");
 
     /** Sentinel's per-master settings and their defaults. */
     private static final Map<String, String> SENTINEL_DEFAULTS = Map.of(
@@ -118,10 +141,9 @@ public final class Configuration {
     /** Returns the settings under keys of the form "setting master-name", as in sentinel.conf. */
     private static Map<String, String> sentinelSettings(Reply masters) {
         Map<String, String> settings = new TreeMap<>();
-        for (Reply reply : masters.elements()) {
-            Map<String, String> master = ReplyFields.pairs(reply);
+        for (SentinelEntry master : SentinelEntry.allIn(masters)) {
             Stream.concat(Stream.of("quorum"), SENTINEL_DEFAULTS.keySet().stream())
-                    .forEach(name -> settings.put(name + " " + master.get("name"), master.getOrDefault(name, "")));
+                    .forEach(name -> settings.put(name + " " + master.text("name"), master.text(name)));
         }
         return settings;
     }
@@ -136,12 +158,12 @@ public final class Configuration {
         return shared;
     }
 
-    /** Detects legacy names. CONFIG GET lists a renamed setting under both its old and its new name. */
+    /** CONFIG GET lists a renamed setting under both of its names. */
     private static boolean isAlias(String name, Map<String, String> settings) {
-        String modern = name.replace("slave", "replica")
-                .replace("ziplist", "listpack")
-                .replace("lua-time-limit", "busy-reply-threshold");
-        return !modern.equals(name) && settings.containsKey(modern);
+        String shown = ALIASES.getOrDefault(
+                name,
+                name.replace("slave", "replica").replace("ziplist", "listpack").replace('_', '-'));
+        return !shown.equals(name) && settings.containsKey(shown);
     }
 
     private JsonObject row(String name, String value, boolean sentinel, Map<String, Map<String, String>> theirs) {

@@ -1,5 +1,6 @@
 package dev.vedette.console.keys;
 
+import dev.vedette.client.Redirect;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.ReplyFields;
@@ -28,7 +29,8 @@ record KeyFacts(String name, String type, long ttlMillis, long bytes) {
 
     /** Like {@link #of}, but also omits the keys of slots that are migrating, which SCAN lists on a node that does not serve them. */
     static Future<List<KeyFacts>> ofScanned(NodeSession node, List<String> keys) {
-        return query(node, keys, type -> isForbiddenKey(type) || ReplyFields.isRedirection(type));
+        return query(
+                node, keys, type -> isForbiddenKey(type) || Redirect.of(type).isPresent());
     }
 
     private static Future<List<KeyFacts>> query(NodeSession node, List<String> keys, Predicate<Reply> omitted) {

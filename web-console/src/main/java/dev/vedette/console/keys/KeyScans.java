@@ -1,5 +1,6 @@
 package dev.vedette.console.keys;
 
+import dev.vedette.client.Redirect;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
@@ -91,7 +92,7 @@ public final class KeyScans {
     /** Fails if MEMORY USAGE is disabled or forbidden. A cluster checks that before it routes the key, whose slot may be elsewhere or down. */
     private static Future<Reply> requireMemoryUsage(NodeSession node, String key) {
         return node.call(List.of("MEMORY", "USAGE", key))
-                .map(reply -> ReplyFields.isRedirection(reply)
+                .map(reply -> Redirect.of(reply).isPresent()
                                 || ReplyFields.bytes(reply).startsWith("CLUSTERDOWN")
                         ? reply
                         : node.unlessError(reply));

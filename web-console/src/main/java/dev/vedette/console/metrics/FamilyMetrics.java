@@ -1,5 +1,6 @@
 package dev.vedette.console.metrics;
 
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.metrics.InfoMetrics;
@@ -10,21 +11,23 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 
 /**
- * The console's metrics: those of every known node, labelled with {@code instance}, and those of the whole deployment.
+ * One scrape's state, which any thread may render in the Prometheus text format.
  *
  * @param view the state at the time of the scrape
  * @param failovers failovers since the console started
  * @param missingOnBus the number of Hazelcast cluster members that do not report on the event bus
- * @param certificates the console's own certificates
  */
-record FamilyMetrics(
-        DeploymentView view,
-        List<FailoverCounts.Count> failovers,
-        int missingOnBus,
-        List<CertificateInfo> certificates) {
+record FamilyMetrics(DeploymentView view, List<FailoverCounts.Count> failovers, int missingOnBus) {
 
-    /** Renders the Prometheus text format. May run on any thread. */
-    Buffer text() {
+    /** Renders the metrics of the deployment as a whole, which a node adds to its own. */
+    Buffer ofDeployment() {
+        Samples samples = new Samples();
+        addDeployment(samples);
+        return samples.text();
+    }
+
+    /** Also renders the metrics of every known node, labelled with {@code instance}, and those of the console's certificates. */
+    Buffer ofConsole(List<CertificateInfo> certificates) {
         Samples samples = new Samples();
         for (NodeView node : view.nodes()) {
             Labels instance = Labels.of("instance", node.id());
@@ -37,6 +40,19 @@ record FamilyMetrics(
                 InfoMetrics.add(node.info(), instance, view.nowMillis(), samples);
             }
         }
+        addDeployment(samples);
+        for (CertificateInfo certificate : certificates) {
+            samples.gauge(
+                    "vedette_console_tls_cert_expires_in_seconds",
+                    "Remaining lifetime of a certificate that the console uses; 0 once it has expired.",
+                    Labels.of("use", certificate.use()),
+                    (double) certificate.expiresInSeconds(view.nowMillis()));
+        }
+        return samples.text();
+    }
+
+    private void addDeployment(Samples samples) {
+        AssessmentMetrics.add(Assessment.of(view), samples);
         for (FailoverCounts.Count count : failovers) {
             String help = "Failovers since the console started, by outcome.";
             Labels master = Labels.of("master_name", count.master());
@@ -59,13 +75,5 @@ record FamilyMetrics(
                 "Hazelcast cluster members that do not report on the event bus.",
                 Labels.EMPTY,
                 missingOnBus);
-        for (CertificateInfo certificate : certificates) {
-            samples.gauge(
-                    "vedette_console_tls_cert_expires_in_seconds",
-                    "Remaining lifetime of a certificate that the console uses; 0 once it has expired.",
-                    Labels.of("use", certificate.use()),
-                    (double) certificate.expiresInSeconds(view.nowMillis()));
-        }
-        return samples.text();
     }
 }

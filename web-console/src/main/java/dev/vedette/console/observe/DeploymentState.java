@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ public final class DeploymentState {
 
     /** The shorter removal timeout for a node that no sentinel lists and that is not a Hazelcast cluster member. */
     static final long FORGET_UNLISTED_MILLIS = 60_000;
+
+    /** The timeout for a node that its sentinels or its cluster have stopped listing. It covers one query of each sentinel. */
+    static final long FORGET_REMOVED_MILLIS = 6000;
 
     /**
      * A member that has not reported on the event bus for this long is polled over RESP. Polling starts before the
@@ -68,6 +72,10 @@ public final class DeploymentState {
     private final ShardFailovers shardFailovers = new ShardFailovers(nodes, failoverLog);
     private final Reachability reachability;
     private final Masters masters = new Masters();
+
+    /** IDs of the configured nodes. */
+    private final Set<String> expected = new HashSet<>();
+
     private final Map<String, SentinelPoller.MemberList> memberLists = new HashMap<>();
 
     /** Master names whose member list is outdated, because the latest query failed. */
@@ -91,11 +99,27 @@ public final class DeploymentState {
         String id = NodeId.of(address);
         TrackedNode node = new TrackedNode(id, address, NodeStatus.SERVER, NodeView.Via.POLL);
         node.silent = true;
-        node.expected = true;
+        expected.add(id);
         node.seenMillis = 0;
         if (nodes.size() < NODES_MAX) {
             nodes.putIfAbsent(id, node);
         }
+    }
+
+    /** Registers a member of the event bus that an earlier run has reported as unreachable since this time. */
+    public void remember(String id, long sinceMillis) {
+        TrackedNode node = new TrackedNode(id, id, NodeStatus.SERVER, NodeView.Via.BUS);
+        node.silent = true;
+        node.seenMillis = sinceMillis;
+        node.busMillis = sinceMillis;
+        if (nodes.size() < NODES_MAX) {
+            nodes.putIfAbsent(id, node);
+        }
+    }
+
+    /** Records that the console was not running since this time, and so may have missed events. */
+    public void recordGap(long sinceMillis, long nowMillis) {
+        events.recordGap(sinceMillis, nowMillis);
     }
 
     /** Records a node's report. A polled report is ignored while the node reports on the event bus. */
@@ -163,6 +187,11 @@ public final class DeploymentState {
                 .toList();
     }
 
+    /** Records that a node's host has refused a connection, which proves that the console can reach that host. */
+    public void refused(String address, long nowMillis) {
+        reachability.recordContact(NodeId.of(address), nowMillis);
+    }
+
     /** Records a failed poll and its cause. */
     public void unreachable(String address, String problem, long nowMillis) {
         String id = NodeId.of(address);
@@ -210,6 +239,12 @@ public final class DeploymentState {
     /** Records a sentinel's list of a replication group's members. */
     public void recordMemberList(SentinelPoller.MemberList memberList, long nowMillis) {
         outdatedLists.remove(memberList.name());
+        for (SentinelPoller.Entry sentinel : memberList.sentinels()) {
+            TrackedNode node = nodes.get(sentinel.id());
+            if (node != null && node.info.sections().isEmpty()) {
+                node.kind = NodeStatus.SENTINEL;
+            }
+        }
         masters.announced(memberList.name(), memberList.master(), memberList.epoch(), nowMillis);
         if (memberLists.size() < Masters.NAMES_MAX || memberLists.containsKey(memberList.name())) {
             memberLists.put(memberList.name(), memberList);
@@ -236,9 +271,17 @@ public final class DeploymentState {
 
     /** Detects failovers in cluster mode. Call it when a cluster's map has changed; {@link #tick} does so too. */
     public void compareShardMaps(long nowMillis) {
-        if (nodes.values().stream().anyMatch(node -> node.probed.shards() != null)) {
+        if (hasShardMap()) {
             shardFailovers.observe(view(nowMillis));
         }
+    }
+
+    private boolean hasShardMap() {
+        return nodes.values().stream().anyMatch(node -> node.probed.shards() != null);
+    }
+
+    private Stream<String> inShardMaps(long nowMillis) {
+        return hasShardMap() ? view(nowMillis).shardMaps().stream().flatMap(ShardMap::ids) : Stream.empty();
     }
 
     /** Records whether a node holds writes, whoever paused them. */
@@ -256,13 +299,11 @@ public final class DeploymentState {
 
     /** Returns the addresses of the nodes that servers in cluster mode list, except those that report on the event bus. */
     public List<String> listedByShardMaps(long nowMillis) {
-        return nodes.values().stream()
+        // Each lists itself, so that the cluster stays visible when the node that supplied the map fails or leaves.
+        Stream<String> running = nodes.values().stream()
                 .filter(node -> !node.silent && node.info.number("cluster_enabled", 0) == 1)
-                // Each lists itself, so that the cluster stays visible when the node that supplied the map fails or
-                // leaves.
-                .flatMap(node -> Stream.concat(
-                        Stream.of(node.id),
-                        Stream.ofNullable(node.probed.shards()).flatMap(ShardMap::ids)))
+                .map(node -> node.id);
+        return Stream.concat(running, inShardMaps(nowMillis))
                 .distinct()
                 .filter(id -> !isOnBus(id, nowMillis))
                 .limit(NODES_MAX)
@@ -311,17 +352,49 @@ public final class DeploymentState {
                 events.recordConsoleEvent(nowMillis, "silent", Message.of("event.silent", "instance", node.label()));
             }
         }
-        List<String> listed = listed(nowMillis);
-        nodes.values()
-                .removeIf(node -> !node.expected
-                        && node.silent
-                        && (nowMillis - node.lastSignMillis() > FORGET_MILLIS
-                                // The node was polled only because sentinels listed it, and they no longer do.
-                                || node.busMillis == 0
-                                        && nowMillis - node.lastSignMillis() > FORGET_UNLISTED_MILLIS
-                                        && !listed.contains(node.id)));
+        forgetRetired(nowMillis);
         failoverLog.tick(nowMillis);
+        named(nowMillis).forEach((name, master) -> {
+            if (isUndisputed(name, master)) {
+                failoverLog.settle(name, master, nowMillis);
+            }
+        });
         compareShardMaps(nowMillis);
+    }
+
+    /** Removes the unreachable nodes that are no longer members, or have been unreachable for too long. */
+    private void forgetRetired(long nowMillis) {
+        Set<String> listed = Stream.concat(
+                        memberLists.values().stream().flatMap(SentinelPoller.MemberList::ids), inShardMaps(nowMillis))
+                .collect(Collectors.toSet());
+        nodes.values().stream().filter(node -> listed.contains(node.id)).forEach(node -> node.listedMillis = nowMillis);
+        if (hasShardMap() && nodes.values().stream().anyMatch(node -> node.silent)) {
+            view(nowMillis).spares().stream()
+                    .filter(NodeView::silent)
+                    .map(NodeView::id)
+                    .forEach(nodes::remove);
+        }
+        nodes.values().removeIf(node -> node.silent && isRetired(node, listed.contains(node.id), nowMillis));
+    }
+
+    private boolean isRetired(TrackedNode node, boolean listed, long nowMillis) {
+        if (!listed && node.listedMillis > 0 && nowMillis - node.listedMillis > FORGET_REMOVED_MILLIS) {
+            return true;
+        }
+        long limitMillis = listed || node.busMillis > 0 ? FORGET_MILLIS : FORGET_UNLISTED_MILLIS;
+        return !expected.contains(node.id) && nowMillis - node.lastSignMillis() > limitMillis;
+    }
+
+    /** Returns whether this master reports its role, and every reachable sentinel names it and finds it up. */
+    private boolean isUndisputed(String name, String master) {
+        TrackedNode server = nodes.get(master);
+        return server != null
+                && !server.silent
+                && server.info.text("role").equals("master")
+                && sentinelViews().stream()
+                        .filter(seen -> seen.master().equals(name))
+                        .allMatch(seen ->
+                                seen.address().equals(master) && seen.status().equals("ok"));
     }
 
     /** Removes the nodes of the hosts that have left their group. */
@@ -375,12 +448,14 @@ public final class DeploymentState {
 
     /** Returns the current master for each master name, according to the reachable sentinels. */
     private Map<String, String> named(long nowMillis) {
-        return masters.of(
-                nodes.values().stream()
-                        .filter(node -> node.isSentinel() && !node.silent)
-                        .flatMap(node -> node.sentinelViews().stream())
-                        .toList(),
-                nowMillis);
+        return masters.of(sentinelViews(), nowMillis);
+    }
+
+    private List<NodeView.SentinelView> sentinelViews() {
+        return nodes.values().stream()
+                .filter(node -> node.isSentinel() && !node.silent)
+                .flatMap(node -> node.sentinelViews().stream())
+                .toList();
     }
 
     /** Notifies the failover log if the node is a writable master or has reported lost writes. */
@@ -391,7 +466,7 @@ public final class DeploymentState {
             node.roles.served();
         }
         if (writable) {
-            failoverLog.recordWritableMaster(node.id, nowMillis);
+            failoverLog.recordWritableMaster(node.id);
         }
         failoverLog.recordDiskState(
                 node.id,

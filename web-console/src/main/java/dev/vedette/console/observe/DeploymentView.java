@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,14 +60,40 @@ public record DeploymentView(
     }
 
     /**
-     * Returns the nodes in the order in which their cluster maps are trusted. A partitioned node has an old epoch. Among equals, the
+     * Returns the nodes in the order in which their cluster maps are trusted. A node that has not joined since its start may have been
+     * removed meanwhile, and a partitioned node has an old epoch. Among equals, the
      * node that already supplies the map comes first, so that the map never moves back in time.
      */
     public List<NodeView> bestInformedFirst() {
         return nodes.stream()
-                .sorted(Comparator.comparing((NodeView node) -> !node.isResponsive())
+                .sorted(Comparator.comparing((NodeView node) -> node.info().number("cluster_joined", 1) == 0)
+                        .thenComparing(node -> !node.isResponsive())
                         .thenComparingLong(node -> -node.probed().clusterEpoch())
                         .thenComparing(node -> node.probed().shards() == null))
+                .toList();
+    }
+
+    /** Returns the view without these nodes. */
+    public DeploymentView without(Set<String> ids) {
+        return new DeploymentView(
+                nowMillis,
+                reach,
+                families,
+                nodes.stream().filter(node -> !ids.contains(node.id())).toList(),
+                failovers,
+                events);
+    }
+
+    /**
+     * Returns the servers in cluster mode that belong to none of the {@link #shardMaps}: new ones, and those of removed shards. A server
+     * whose own map does not list its ID is not among them, because the ID is then a second address of a member.
+     */
+    public List<NodeView> spares() {
+        Set<String> mapped = shardMaps().stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
+        return nodes.stream()
+                .filter(node -> !mapped.isEmpty() && !mapped.contains(node.id()))
+                .filter(node -> Stream.ofNullable(node.probed().shards())
+                        .anyMatch(own -> own.isLoneAndEmpty() || own.ids().anyMatch(node.id()::equals)))
                 .toList();
     }
 

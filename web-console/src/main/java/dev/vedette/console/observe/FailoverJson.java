@@ -33,7 +33,6 @@ public final class FailoverJson {
                 .put("milestones", milestones)
                 .put("started", failover.startedMillis())
                 .put("last", failover.lastMillis())
-                .put("writersMillis", failover.writersMillis())
                 .put("lostWrites", failover.lostWrites())
                 .put("events", events);
     }
@@ -76,7 +75,6 @@ public final class FailoverJson {
                 json.getLong("started"),
                 json.getLong("last"),
                 Message.read(json, "cause"),
-                json.getLong("writersMillis", -1L),
                 json.getLong("lostWrites", 0L),
                 List.copyOf(events));
     }

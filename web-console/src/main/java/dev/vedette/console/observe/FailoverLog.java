@@ -43,6 +43,9 @@ final class FailoverLog {
     /** After the new master is announced, a failover with no further events for this long is marked complete. */
     static final long QUIET_MILLIS = 20_000;
 
+    /** A failover ends after this long without an event, if all sentinels agree on a working master. */
+    static final long SETTLE_MILLIS = 10_000;
+
     /** A failover that starts within this time after a user's request is attributed to that user. */
     private static final long REQUEST_MILLIS = 45_000;
 
@@ -57,21 +60,17 @@ final class FailoverLog {
         final Map<FailoverRecord.Step, Long> milestones = new EnumMap<>(FailoverRecord.Step.class);
         final List<SeenEvent> events = new ArrayList<>();
         final Set<String> suspecting = new HashSet<>();
-        /** When the old master was last seen accepting writes; 0 if unknown. */
-        long writableUntilMillis;
-
-        /** When the new master was first seen accepting writes; 0 if unknown. */
-        long writableFromMillis;
 
         String problem = "";
         boolean couldNotSave;
         boolean couldNotWrite;
 
-        /** Whether a sentinel has reported a request, or the old master accepted writes after the failover had started. */
+        /** Whether a sentinel has reported a planned failover: on request, or because the master is stopping. */
         boolean planned;
 
-        /** The console user who started the failover; empty if it is unknown. */
-        String user = "";
+        /** The console user who started the failover; empty for an anonymous user, and null if there was no request. */
+        @Nullable
+        String user;
 
         long lostWrites;
         /** True once the outage behind an aborted attempt has ended, so the next attempt starts a new failover. */
@@ -124,37 +123,17 @@ final class FailoverLog {
                 }
                 return Message.of("cause.error", "error", problem);
             }
-            if (!user.isEmpty()) {
-                return Message.of("cause.user", "user", user);
+            if (user != null) {
+                return user.isEmpty() ? Message.of("cause.manual") : Message.of("cause.user", "user", user);
             }
-            if (master.startsWith(FailoverRecord.SHARD_PREFIX)) {
-                return Message.of(!couldNotWrite ? "cause.planned" : couldNotSave ? "cause.disk" : "cause.unwritable");
+            if (couldNotWrite) {
+                return Message.of(couldNotSave ? "cause.disk" : "cause.unwritable");
             }
             if (planned) {
-                return Message.of("cause.manual");
+                return Message.of("cause.planned");
             }
             // The events of a failure may have been lost, so their absence proves nothing.
             return problem.isEmpty() ? Message.of("cause.unknown") : Message.of("cause.error", "error", problem);
-        }
-
-        private long writersMillis() {
-            if (restored != null) {
-                return restored.writersMillis();
-            }
-            if (writableUntilMillis == 0
-                    || phase == FailoverRecord.Phase.CLEARED
-                    || phase == FailoverRecord.Phase.ABORTED) {
-                return -1;
-            }
-            Long switched = milestones.get(FailoverRecord.Step.SWITCHED);
-            long until = writableFromMillis > 0 ? writableFromMillis : switched == null ? lastMillis : switched;
-            return Math.max(0, until - writableUntilMillis);
-        }
-
-        /** Returns whether the old master may still be accepting writes. */
-        boolean isBeforePromotion() {
-            return phase.compareTo(FailoverRecord.Phase.PROMOTING) <= 0
-                    && !milestones.containsKey(FailoverRecord.Step.SWITCHED);
         }
 
         FailoverRecord freeze() {
@@ -171,7 +150,6 @@ final class FailoverLog {
                         startedMillis,
                         lastMillis,
                         cause(),
-                        writersMillis(),
                         lostWrites,
                         List.copyOf(events));
                 frozen = snapshot;
@@ -181,8 +159,6 @@ final class FailoverLog {
     }
 
     private final Deque<Draft> drafts = new ArrayDeque<>();
-    /** When each master was last seen accepting writes. */
-    private final Map<String, Long> writableMillis = new HashMap<>();
 
     /** The cause of the latest failed poll, by node. */
     private final Map<String, String> problems = new HashMap<>();
@@ -220,31 +196,10 @@ final class FailoverLog {
     }
 
     /** Records that a server is a master and accepts writes. */
-    void recordWritableMaster(String node, long nowMillis) {
+    void recordWritableMaster(String node) {
         problems.remove(node);
-        if (writableMillis.size() < DeploymentState.NODES_MAX || writableMillis.containsKey(node)) {
-            writableMillis.put(node, nowMillis);
-        }
         for (Draft draft : drafts) {
-            // Redis's sentinels report no request, but leave the old master writable for a while.
-            if (draft.oldMaster.equals(node)
-                    && draft.phase.isRunning()
-                    && draft.milestones.containsKey(FailoverRecord.Step.TRY)) {
-                draft.planned = true;
-                draft.frozen = null;
-            }
-            if (draft.oldMaster.equals(node) && draft.phase == FailoverRecord.Phase.ABORTED) {
-                draft.over = true;
-            } else if (draft.oldMaster.equals(node) && draft.phase.isRunning() && draft.isBeforePromotion()) {
-                draft.writableUntilMillis = nowMillis;
-                draft.frozen = null;
-            } else if (draft.newMaster.equals(node)
-                    && draft.writableFromMillis == 0
-                    && !draft.over
-                    && draft.phase != FailoverRecord.Phase.CLEARED) {
-                draft.writableFromMillis = nowMillis;
-                draft.frozen = null;
-            }
+            draft.over |= draft.oldMaster.equals(node) && draft.phase == FailoverRecord.Phase.ABORTED;
         }
     }
 
@@ -422,9 +377,7 @@ final class FailoverLog {
         draft.milestones.putAll(milestones);
         draft.lastMillis = Collections.max(milestones.values());
         draft.couldNotWrite = old.roles.wasUnwritable();
-        if (successor.roles.writableSinceMillis() >= draft.startedMillis) {
-            draft.writableFromMillis = successor.roles.writableSinceMillis();
-        }
+
         recent.stream()
                 .filter(event -> event.source().equals(SeenEvent.CONSOLE) && event.atMillis() >= draft.startedMillis)
                 .forEach(draft::add);
@@ -446,6 +399,18 @@ final class FailoverLog {
                     && draft.milestones.containsKey(FailoverRecord.Step.SWITCHED)
                     && nowMillis - draft.lastMillis > QUIET_MILLIS) {
                 draft.phase = FailoverRecord.Phase.DONE;
+                draft.frozen = null;
+            }
+        }
+    }
+
+    /** Ends a failover whose last events were lost, as when their sentinel stopped. {@code master} is the undisputed master. */
+    void settle(String name, String master, long nowMillis) {
+        for (Draft draft : drafts) {
+            if (draft.master.equals(name) && draft.phase.isRunning() && nowMillis - draft.lastMillis > SETTLE_MILLIS) {
+                boolean replaced = !master.equals(draft.oldMaster);
+                draft.phase = replaced ? FailoverRecord.Phase.DONE : FailoverRecord.Phase.CLEARED;
+                draft.newMaster = replaced ? master : "";
                 draft.frozen = null;
             }
         }
@@ -520,7 +485,7 @@ final class FailoverLog {
 
     private Draft begin(String master, String oldMaster, long atMillis) {
         Draft draft = new Draft(++count, master, oldMaster, atMillis);
-        draft.writableUntilMillis = writableMillis.getOrDefault(oldMaster, 0L);
+
         draft.problem = problems.getOrDefault(oldMaster, "");
         draft.couldNotSave = cannotSave.contains(oldMaster);
         if (request != null

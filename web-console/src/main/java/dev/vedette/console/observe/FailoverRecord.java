@@ -16,7 +16,6 @@ import java.util.Map;
  * @param startedMillis time of the first event
  * @param lastMillis time of the latest event
  * @param cause a short reason for the failover
- * @param writersMillis an upper bound on the time without a writable master so far; -1 if unknown
  * @param lostWrites writes that only the old master had and that it reported as discarded
  * @param events oldest first, at most {@link FailoverLog#EVENTS_MAX}
  */
@@ -31,7 +30,7 @@ public record FailoverRecord(
         long startedMillis,
         long lastMillis,
         Message cause,
-        long writersMillis,
+
         long lostWrites,
         List<SeenEvent> events) {
 

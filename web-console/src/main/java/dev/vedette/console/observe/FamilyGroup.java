@@ -61,6 +61,22 @@ public record FamilyGroup(
                 .anyMatch(node -> node.id().equals(id));
     }
 
+    /** Returns whether each host runs {@code vedette node}. */
+    public boolean isOfNodes() {
+        return sentinels.stream()
+                .anyMatch(sentinel -> !sentinel.info().text("node_run_id").isEmpty());
+    }
+
+    /** Returns the hosts of a group of nodes, and none for separate servers and sentinels. */
+    public List<String> hosts() {
+        return isOfNodes()
+                ? sentinels.stream()
+                        .map(sentinel -> NodeId.host(sentinel.id()))
+                        .distinct()
+                        .toList()
+                : List.of();
+    }
+
     /** Maps each server to its upstream server. A server's own report takes precedence over the sentinels' lists. */
     private static Map<String, String> upstream(DeploymentView view) {
         Map<String, String> upstream = new HashMap<>();

@@ -12,6 +12,7 @@ import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -103,6 +104,9 @@ public final class NodePoller {
                         if (ended) {
                             closeLink();
                             return;
+                        }
+                        if (done.cause() instanceof ConnectException) {
+                            onRefused.accept(address);
                         }
                         if (done.failed()) {
                             failed(String.valueOf(done.cause().getMessage()));
@@ -201,6 +205,7 @@ public final class NodePoller {
     private final Consumer<NodeStatus> onStatus;
     private final Consumer<SentinelEvent> onEvent;
     private final BiConsumer<String, String> onProblem;
+    private Consumer<String> onRefused = _ -> {};
     private final List<Probe> probes = new ArrayList<>();
     /** IDs of the configured nodes. */
     private final Set<String> named = new HashSet<>();
@@ -241,6 +246,11 @@ public final class NodePoller {
                     named.add(NodeId.of(address));
                     probes.add(new Probe(address));
                 });
+    }
+
+    /** Sets the receiver of the addresses at which a connection is refused. */
+    public void onRefused(Consumer<String> receiver) {
+        onRefused = receiver;
     }
 
     /**

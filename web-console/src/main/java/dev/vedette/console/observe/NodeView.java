@@ -3,6 +3,7 @@ package dev.vedette.console.observe;
 import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -85,6 +86,13 @@ public record NodeView(
                 .filter(software -> !software.endsWith(" "))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns a sentinel's numbered INFO lines with this prefix, such as {@code quorum0}, for all of its groups. */
+    public Stream<Map<String, String>> sentinelLines(String prefix) {
+        return info.sections().getOrDefault("Sentinel", Map.of()).entrySet().stream()
+                .filter(field -> field.getKey().matches(prefix + "\\d+"))
+                .map(field -> InfoFields.parts(field.getValue()));
     }
 
     public boolean isClusterNode() {

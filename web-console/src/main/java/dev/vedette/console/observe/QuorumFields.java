@@ -20,12 +20,17 @@ public record QuorumFields(String status, long minimum, List<String> inSync, Str
         return new QuorumFields(
                 info.text("quorum_status"),
                 info.number("quorum_min_in_sync", 0),
-                Stream.of(info.text("quorum_in_sync").split(" "))
-                        .filter(address -> !address.isEmpty())
-                        .map(NodeId::of)
-                        .toList(),
+                addresses(info, "quorum_in_sync"),
                 info.text("quorum_blocked_reason"),
                 info.text("quorum_blocked_advice"));
+    }
+
+    /** Returns the IDs of the servers in a field that lists addresses. */
+    public static List<String> addresses(InfoFields info, String field) {
+        return Stream.of(info.text(field).split(" "))
+                .filter(address -> !address.isEmpty())
+                .map(NodeId::of)
+                .toList();
     }
 
     /** Returns whether the voters' map, rather than plain Sentinel, decides failovers. */
@@ -37,11 +42,14 @@ public record QuorumFields(String status, long minimum, List<String> inSync, Str
         return status.equals("blocked") || status.equals("waiting");
     }
 
-    /** Returns whether the mode forbids promoting this replica. Its own report covers the case that it has a second address. */
+    /**
+     * Returns whether the mode forbids promoting this replica. Its own report covers the case that it has a second address, but counts
+     * only if it is about the same set: a partitioned replica does not learn that it has been taken out.
+     */
     public boolean excludes(String replica, InfoFields replicaInfo) {
-        return isActive()
-                && !inSync.contains(replica)
-                && !replicaInfo.text("quorum_in_sync_self").equals("1");
+        boolean listsItself = replicaInfo.text("quorum_in_sync_self").equals("1")
+                && of(replicaInfo).inSync.equals(inSync);
+        return isActive() && !inSync.contains(replica) && !listsItself;
     }
 
     public Message reason() {

@@ -3,6 +3,7 @@ package dev.vedette.console.observe;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.bus.SentinelEvent;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -127,6 +128,15 @@ final class RecentEvents {
         SeenEvent seen = new SeenEvent(eventCount++, nowMillis, nowMillis, SeenEvent.CONSOLE, "*", type, "", meaning);
         keep(seen);
         failoverLog.recordConsoleEvent(seen);
+    }
+
+    void recordGap(long sinceMillis, long nowMillis) {
+        Message meaning = Message.of("event.gap", "from", utc(sinceMillis), "to", utc(nowMillis));
+        keep(new SeenEvent(eventCount++, nowMillis, nowMillis, SeenEvent.CONSOLE, "#", "gap", "", meaning));
+    }
+
+    private static Instant utc(long millis) {
+        return Instant.ofEpochSecond(millis / 1000);
     }
 
     private void keep(SeenEvent event) {

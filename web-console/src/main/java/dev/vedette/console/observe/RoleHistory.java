@@ -19,7 +19,7 @@ final class RoleHistory {
     private int changesInSeries;
     private long promotedMillis;
     private long unlinkedMillis;
-    private long writableSinceMillis;
+
     private long lostMillis;
     private int unwritableReports;
     private boolean hasServed;
@@ -37,7 +37,7 @@ final class RoleHistory {
             changedMillis = nowMillis;
             if (master) {
                 promotedMillis = nowMillis;
-                writableSinceMillis = 0;
+
                 lostMillis = 0;
                 unwritableReports = 0;
             }
@@ -48,7 +48,7 @@ final class RoleHistory {
             unlinkedMillis = nowMillis;
         }
         if (writable) {
-            writableSinceMillis = writableSinceMillis == 0 ? nowMillis : writableSinceMillis;
+
             lostMillis = 0;
             unwritableReports = 0;
         } else if (master) {
@@ -68,11 +68,6 @@ final class RoleHistory {
 
     long promotedMillis() {
         return promotedMillis;
-    }
-
-    /** Returns when the server first accepted writes after its latest promotion. */
-    long writableSinceMillis() {
-        return writableSinceMillis;
     }
 
     /** Returns when contact was first lost after the server last accepted writes. */

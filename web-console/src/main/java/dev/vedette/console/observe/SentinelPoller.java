@@ -159,9 +159,7 @@ public final class SentinelPoller {
     }
 
     private Future<String> zoneWarning(NodeView sentinel, String name) {
-        boolean inQuorumMode = sentinel.info().sections().getOrDefault("Sentinel", Map.of()).keySet().stream()
-                .anyMatch(field -> field.matches("quorum\\d+"));
-        return !inQuorumMode
+        return sentinel.sentinelLines("quorum").findAny().isEmpty()
                 ? Future.succeededFuture("")
                 : calls.query(sentinel, List.of("SENTINEL", "QUORUM", "STATUS", ByteText.encode(name)), login.get())
                         .map(status -> status.fields().getOrDefault("zone-warning", ""));

@@ -28,7 +28,9 @@ final class TrackedNode {
     /** Time of the latest failed poll. */
     long failedMillis;
 
-    boolean expected;
+    /** When a sentinel or a cluster's map last listed the node; 0 if none has. */
+    long listedMillis;
+
     boolean silent;
     String problem = "";
     private String refusal = "";

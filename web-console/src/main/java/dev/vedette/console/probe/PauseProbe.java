@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects CLIENT PAUSE WRITE on masters whose INFO does not report it. The probe queues a PUBLISH inside MULTI and discards it. Nothing is executed, but a
+ * Detects CLIENT PAUSE WRITE on masters and lagging replicas whose INFO does not report it. The probe queues a PUBLISH inside MULTI and discards it. Nothing is executed, but a
  * paused server holds the PUBLISH as it would hold a write.
  */
 public final class PauseProbe {
@@ -30,12 +30,16 @@ public final class PauseProbe {
     /** The delay after a refused connection or command, so that the probe does not fill the server's log or ACL LOG. */
     private static final long REFUSED_MILLIS = 60_000;
 
+    /** A replica is probed only once it lags this far. */
+    private static final long LAG_SECONDS = 2;
+
     private static final class Target {
         @Nullable
         NodeSession session;
 
         boolean busy;
         boolean removed;
+        boolean hasResult;
         long nextMillis;
 
         /** When the oldest PUBLISH without a reply was sent; 0 if there is none. */
@@ -62,27 +66,40 @@ public final class PauseProbe {
 
     /** Evaluates the pending probes and starts those that are due. */
     public void run(DeploymentView view) {
-        Map<String, NodeView> masters = view.nodes().stream()
+        Map<String, NodeView> servers = view.nodes().stream()
                 .filter(node -> node.isReporting()
-                        && node.role().equals("master")
+                        && (node.role().equals("master") || node.following().lagSeconds() >= LAG_SECONDS)
                         && node.info().text("paused_actions").isEmpty())
                 .collect(Collectors.toMap(NodeView::id, node -> node));
-        for (String id : List.copyOf(targets.keySet())) {
-            if (!masters.containsKey(id)) {
-                Target gone = Objects.requireNonNull(targets.remove(id));
-                gone.removed = true;
-                gone.disconnect();
-                state.holdsWrites(id, false);
-            }
-        }
-        masters.forEach((id, master) -> {
+        List.copyOf(targets.keySet()).stream()
+                .filter(id -> !servers.containsKey(id))
+                .forEach(this::remove);
+        servers.forEach((id, server) -> {
             Target target = targets.computeIfAbsent(id, first -> new Target());
-            state.holdsWrites(
-                    id, target.heldSinceMillis > 0 && master.seenMillis() - target.heldSinceMillis > HELD_MILLIS);
+            boolean held = target.heldSinceMillis > 0 && server.seenMillis() - target.heldSinceMillis > HELD_MILLIS;
+            state.holdsWrites(id, held);
+            target.hasResult |= held;
             if (!target.busy && view.nowMillis() >= target.nextMillis) {
-                probe(master, target);
+                probe(server, target);
             }
         });
+    }
+
+    /** Returns whether the first probe of each server has ended or is held. */
+    public boolean hasResults() {
+        return targets.values().stream().allMatch(target -> target.hasResult);
+    }
+
+    /** Closes the connections. */
+    public void close() {
+        List.copyOf(targets.keySet()).forEach(this::remove);
+    }
+
+    private void remove(String id) {
+        Target gone = Objects.requireNonNull(targets.remove(id));
+        gone.removed = true;
+        gone.disconnect();
+        state.holdsWrites(id, false);
     }
 
     /** Returns whether a client address in MONITOR output belongs to one of the probes. */
@@ -93,12 +110,12 @@ public final class PauseProbe {
                 .anyMatch(local -> address.equals(HostPort.of(local).bracketed()));
     }
 
-    private void probe(NodeView master, Target target) {
+    private void probe(NodeView server, Target target) {
         target.busy = true;
         NodeSession open = target.session;
         Future<NodeSession> ready = open != null && !open.connection().isClosed()
                 ? Future.succeededFuture(open)
-                : nodes.connect(master, nodes.loginFor(master)).onSuccess(fresh -> target.session = fresh);
+                : nodes.connect(server, nodes.loginFor(server)).onSuccess(fresh -> target.session = fresh);
         ready.compose(session -> session.ask("MULTI")
                         .expecting(reply -> "OK".equals(reply.text()))
                         .map(session))
@@ -116,6 +133,7 @@ public final class PauseProbe {
                             || done.cause() instanceof Refusal refusal
                                     && String.valueOf(refusal.getMessage()).contains("NOPERM");
                     target.busy = false;
+                    target.hasResult = true;
                     target.nextMillis = clock.getAsLong() + (refused ? REFUSED_MILLIS : INTERVAL_MILLIS);
                     if (done.failed() || target.removed) {
                         target.disconnect();

@@ -48,6 +48,7 @@ public final class StateProbe {
         // CLUSTER SHARDS is large, so it goes only to the best informed node of each cluster.
         Set<String> mapped = new HashSet<>();
         Set<String> suppliers = new HashSet<>();
+        List<ShardMap> maps = view.shardMaps();
         for (NodeView node : view.bestInformedFirst()) {
             if (!node.isReporting() || node.role().equals("sentinel")) {
                 // An unreachable node's map stays in use until another node supplies one.
@@ -58,7 +59,7 @@ public final class StateProbe {
             }
             boolean wantsShards = node.isClusterNode() && !mapped.contains(node.id());
             ShardMap known = node.probed().shards();
-            if (wantsShards && known != null) {
+            if (wantsShards && known != null && maps.contains(known)) {
                 known.ids().forEach(mapped::add);
                 suppliers.add(node.id());
                 probeVoters(node, known);

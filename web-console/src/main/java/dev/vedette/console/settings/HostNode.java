@@ -14,4 +14,7 @@ public interface HostNode {
 
     /** Returns whether an operator has removed this host from the group. */
     boolean hasRemoved(String host);
+
+    /** Receives the assessment once the console watches the group. */
+    void attach(HealthSource health);
 }

@@ -86,13 +86,13 @@ public final class ConsoleServer {
     }
 
     /** Starts listening, with additional routes, and returns the actual port. Fails if the port is in use. */
-    public Future<Integer> listen(Consumer<Api> routes) {
+    public Future<Integer> listen(ConsoleMonitoring monitoring, Consumer<Api> routes) {
         state.advance(cluster.view(clock.getAsLong()));
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
         return access.mount(router)
                 .compose(api -> {
-                    mountState(router, api);
+                    mountState(router, api, monitoring);
                     routes.accept(api);
                     return mountPage(router);
                 })
@@ -133,13 +133,13 @@ public final class ConsoleServer {
         return server.close();
     }
 
-    private void mountState(Router router, Api api) {
+    private void mountState(Router router, Api api, ConsoleMonitoring monitoring) {
         router.get("/health").handler(this::health);
         router.route("/metrics").handler(api.demand(Role.VIEWER));
         if (!options.access().protectMetrics()) {
             router.get("/api/state").handler(this::summaryForOwnHost);
         }
-        router.route("/*").subRouter(ConsoleMonitoring.routes(vertx, cluster, tls::inUse, clock));
+        router.route("/*").subRouter(monitoring.routes(tls::inUse));
         api.get("/api/state", Role.VIEWER, request -> {
             advance();
             return Future.succeededFuture(state.full());

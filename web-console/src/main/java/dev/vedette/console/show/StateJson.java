@@ -1,8 +1,8 @@
 package dev.vedette.console.show;
 
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.ConditionJson;
-import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.Headline;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.DeploymentView;
@@ -16,7 +16,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Renders the console's state as JSON, either in full or as a delta from the previous version.
  *
  * <p>A delta always has {@code version}, {@code base} (the version to which it applies) and {@code now}. Other fields
- * appear only if they changed: {@code headline}, {@code conditions}, {@code families}, {@code clusters}, {@code nodes} (without INFO),
+ * appear only if they changed: {@code health}, {@code headline}, {@code conditions}, {@code families}, {@code clusters}, {@code nodes} (without INFO),
  * {@code info} (by node, section and field; null means removed), {@code gone} (IDs of removed nodes), {@code samples}
  * (new samples by node), {@code failovers} and {@code events}.
  *
@@ -59,14 +58,17 @@ final class StateJson {
                 .put("version", version + 1)
                 .put("base", version)
                 .put("now", next.nowMillis());
-        List<Condition> conditions = Conditions.of(next);
+        Assessment assessment = Assessment.of(next);
         JsonObject nextOverview = new JsonObject()
-                .put("headline", headline(Headline.of(next, conditions)))
+                .put("health", assessment.health().label())
+                .put("headline", headline(Headline.of(assessment)))
                 .put("clusters", ShardJson.of(next))
-                .put("families", ConditionJson.families(next, conditions))
+                .put("families", ConditionJson.families(assessment))
                 .put(
                         "conditions",
-                        new JsonArray(conditions.stream().map(ConditionJson::of).toList()));
+                        new JsonArray(assessment.conditions().stream()
+                                .map(ConditionJson::of)
+                                .toList()));
         for (Map.Entry<String, Object> part : nextOverview) {
             if (!part.getValue().equals(overview.getValue(part.getKey(), new JsonArray()))) {
                 delta.put(part.getKey(), part.getValue());
@@ -161,7 +163,9 @@ final class StateJson {
 
     /** Returns only the headline and the view's time. */
     static JsonObject headline(DeploymentView view) {
-        return new JsonObject().put("now", view.nowMillis()).put("headline", headline(Headline.of(view)));
+        return new JsonObject()
+                .put("now", view.nowMillis())
+                .put("headline", headline(Headline.of(Assessment.of(view))));
     }
 
     /** Returns the headline, and each node's role, reachability and latest report time. */

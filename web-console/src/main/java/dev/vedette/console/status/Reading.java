@@ -3,8 +3,8 @@ package dev.vedette.console.status;
 import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.condition.Condition;
-import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.DriftRules;
 import dev.vedette.console.inspect.Configuration;
 import dev.vedette.console.observe.DeploymentState;
@@ -16,6 +16,7 @@ import dev.vedette.console.observe.NodeId;
 import dev.vedette.console.observe.NodePoller;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SentinelPoller;
+import dev.vedette.console.probe.PauseProbe;
 import dev.vedette.console.probe.StateProbe;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
@@ -24,7 +25,6 @@ import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,6 +54,7 @@ public final class Reading {
     private final Nodes nodes;
     private final SentinelPoller sentinels;
     private final StateProbe probe;
+    private final PauseProbe pauses;
     private final Set<String> polled = new TreeSet<>();
     private final Set<String> answered = new HashSet<>();
     private int completeTicks;
@@ -85,6 +86,7 @@ public final class Reading {
                 members -> state.recordMemberList(members, now()),
                 state::memberListFailed);
         probe = new StateProbe(calls, nodes, state, Reading::now, tls.nodes() != null);
+        pauses = new PauseProbe(nodes, state, Reading::now);
         polled.addAll(seeds);
         poller.start(_ -> false);
     }
@@ -113,7 +115,7 @@ public final class Reading {
                             listedInstead(view, seeds.stream().map(NodeId::of).collect(Collectors.toSet()));
                     return listed.isEmpty() ? reading.report(view) : new Reading(vertx, settings, tls, listed).finish();
                 })
-                .eventually(reading.poller::close);
+                .eventually(reading::close);
     }
 
     private static Set<String> listedInstead(DeploymentView view, Set<String> seeds) {
@@ -128,7 +130,12 @@ public final class Reading {
     }
 
     private Future<StatusReport> finish() {
-        return tick(0).compose(this::report).eventually(poller::close);
+        return tick(0).compose(this::report).eventually(this::close);
+    }
+
+    private Future<Void> close() {
+        pauses.close();
+        return poller.close();
     }
 
     private Future<DeploymentView> tick(int number) {
@@ -140,13 +147,15 @@ public final class Reading {
         poller.pollAdditionally(polled);
         sentinels.call(view);
         probe.run(view);
+        pauses.run(view);
         completeTicks = answered.containsAll(polled) ? completeTicks + 1 : 0;
         boolean decided = view.families().stream().allMatch(family -> family.members() != null)
                 && view.nodes().stream().allMatch(Reading::hasItsVoters)
-                && Conditions.of(view).stream()
+                && pauses.hasResults()
+                && Assessment.of(view).conditions().stream()
                         .noneMatch(condition -> condition.severity() == Condition.Severity.UNKNOWN);
         return completeTicks >= (decided ? COMPLETE_TICKS : UNDECIDED_TICKS) || number >= TICKS_MAX
-                ? Future.succeededFuture(view)
+                ? Future.succeededFuture(view())
                 : vertx.timer(TICK_MILLIS).compose(_ -> tick(number + 1));
     }
 
@@ -175,7 +184,7 @@ public final class Reading {
     }
 
     private Future<StatusReport> report(DeploymentView view) {
-        List<Condition> conditions = new ArrayList<>(Conditions.of(view));
+        List<Condition> conditions = new ArrayList<>();
         List<Future<?>> comparisons = new ArrayList<>();
         for (FamilyGroup group : FamilyGroup.of(view)) {
             comparisons.add(ofServers(group, List.of("ACL", "LIST"), Reading::users)
@@ -187,10 +196,8 @@ public final class Reading {
                     .onSuccess(
                             settings -> DriftRules.ofSettings(group, settings).ifPresent(conditions::add)));
         }
-        return Future.join(comparisons).map(_ -> {
-            conditions.sort(Comparator.comparing(Condition::severity));
-            return new StatusReport(view, conditions);
-        });
+        return Future.join(comparisons)
+                .map(_ -> new StatusReport(Assessment.of(view).with(conditions)));
     }
 
     /** Omits the servers that refuse the command. */

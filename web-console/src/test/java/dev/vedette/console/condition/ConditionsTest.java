@@ -70,11 +70,11 @@ class ConditionsTest {
     }
 
     private Headline headline() {
-        return Headline.of(state.view(nowMillis));
+        return Headline.of(Assessment.of(state.view(nowMillis)));
     }
 
     private List<Condition> conditions() {
-        return Conditions.of(state.view(nowMillis));
+        return Assessment.of(state.view(nowMillis)).conditions();
     }
 
     private List<String> codes() {
@@ -97,7 +97,9 @@ class ConditionsTest {
         family("", "", "");
 
         assertEquals(List.of(), conditions());
-        assertEquals("Healthy", Headline.of(state.view(nowMillis)).title().text());
+        assertEquals(
+                "Healthy",
+                Headline.of(Assessment.of(state.view(nowMillis))).title().text());
     }
 
     @ParameterizedTest
@@ -304,6 +306,17 @@ class ConditionsTest {
         assertUnconfirmed();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, false", "0, true"})
+    void aStoppedInSyncReplicaBlocksWritesOnlyWithoutVoters(int majority, boolean unconfirmed) {
+        family(
+                "quorum_status:ok|quorum_min_in_sync:2|slave0:state=online,lag=0|quorum_in_sync:" + MASTER + " "
+                        + REPLICA + " h:1",
+                "",
+                "quorum0:name=m,majority=" + majority);
+        assertEquals(unconfirmed, codes().contains("commit-unconfirmed"));
+    }
+
     @Test
     void aMasterThatHoldsRepliesIsHealthyOnlyWhileItCommits() {
         quorumGroup("quorum_held_replies:0|quorum_committed_offset:100");
@@ -431,10 +444,11 @@ class ConditionsTest {
                 new SentinelEvent(SENTINEL, "a", 0, "#", "+switch-master", "m 127.0.0.1 6380 127.0.0.1 6379"),
                 nowMillis);
         assertEquals(
-                "Failover complete", Headline.of(state.view(nowMillis)).title().text());
+                "Failover complete",
+                Headline.of(Assessment.of(state.view(nowMillis))).title().text());
         family("rdb_last_bgsave_status:err", "rdb_last_bgsave_status:err", "");
 
-        Headline headline = Headline.of(state.view(nowMillis));
+        Headline headline = Headline.of(Assessment.of(state.view(nowMillis)));
         assertEquals("2 nodes cannot save", headline.title().text());
         assertEquals("Failover complete", headline.news().orElseThrow().title().text());
     }
@@ -542,6 +556,13 @@ class ConditionsTest {
         String uptime = "uptime_in_seconds:" + uptimeSeconds;
         family(uptime + "|quorum_status:waiting|quorum_blocked_reason:" + reason, uptime, "");
         assertEquals(code, codes().getFirst());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replicas_unresponsive", "waiting_for_voters", "too_few_copies"})
+    void aQuorumThatIsLostInTheFirstMinuteIsNoStart(String reason) {
+        family("uptime_in_seconds:9|quorum_status:blocked|quorum_blocked_reason:" + reason, "uptime_in_seconds:9", "");
+        assertEquals("quorum-blocked", codes().getFirst());
     }
 
     @Test

@@ -229,6 +229,29 @@ class RecorderIT {
     }
 
     @Test
+    void aRestartKnowsItsGapAndTheNodesThatWereUnreachable() {
+        Recorder first = start();
+        pass(first, 3, "");
+        pass(first, 10, null);
+        long stoppedMillis = nowMillis;
+        nowMillis += 60_000;
+        state = new DeploymentState(3500, nowMillis, host -> true);
+
+        Recorder second = start();
+        assertTrue(second.restoredMillis() > stoppedMillis - 15_000 && second.restoredMillis() <= stoppedMillis);
+        second.unreachable().forEach(state::remember);
+        pass(second, 30, null);
+        assertEquals(
+                List.of(),
+                alerts(second).stream()
+                        .filter(alert -> alert.startsWith("resolved"))
+                        .toList());
+
+        pass(second, 6, "");
+        assertTrue(alerts(second).contains("resolved master-silent"));
+    }
+
+    @Test
     void aWebhookGetsAlertsInOrderOnceItWorksAgain() {
         List<JsonObject> taken = new CopyOnWriteArrayList<>();
         AtomicInteger calls = new AtomicInteger();

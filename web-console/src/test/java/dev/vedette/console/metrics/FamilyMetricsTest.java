@@ -36,9 +36,8 @@ class FamilyMetricsTest {
         return PrometheusText.parse(new FamilyMetrics(
                         view,
                         failovers.count(view.failovers(), List.of("m")),
-                        cluster.silentOnBus(nowMillis).size(),
-                        List.of())
-                .text()
+                        cluster.silentOnBus(nowMillis).size())
+                .ofConsole(List.of())
                 .toString());
     }
 
@@ -53,6 +52,11 @@ class FamilyMetricsTest {
         assertEquals(1, metrics.value("redis_up", "instance", "10.0.0.2:6379"));
         assertEquals(6, metrics.value("redis_memory_used_bytes"), "of the one that answers alone");
         assertEquals(1, metrics.value("vedette_bus_members_missing"));
+        assertEquals(0, metrics.value("vedette_member_up", "member", "10.0.0.1:6379"));
+        assertEquals(1, metrics.value("vedette_shard_writable"));
+        assertEquals(0, metrics.value("vedette_shard_survives_host_loss"));
+        assertEquals(1, metrics.value("vedette_health", "state", "degraded"));
+        assertEquals(1, metrics.value("vedette_problems", "code", "node-silent", "level", "warn"));
     }
 
     /** The console lists the latest 20 only. */
@@ -88,7 +92,6 @@ class FamilyMetricsTest {
                 1000,
                 2000,
                 Message.NONE,
-                -1,
                 0,
                 List.of())));
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.condition.Headline;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
@@ -77,7 +78,7 @@ class CutOffTest {
                 state.tick(nowMillis);
                 ask(plugged);
             }
-            titles.add(Headline.of(state.view(nowMillis)).title().text());
+            titles.add(Headline.of(Assessment.of(state.view(nowMillis))).title().text());
         }
     }
 
@@ -126,7 +127,9 @@ class CutOffTest {
         pass(100L * random.nextInt(50), true, phases, Set.of(random.nextBoolean() ? REPLICA : MASTER));
         pass(12_000, true, phases, all);
 
-        assertEquals("Healthy", Headline.of(state.view(nowMillis)).title().text());
+        assertEquals(
+                "Healthy",
+                Headline.of(Assessment.of(state.view(nowMillis))).title().text());
         titles.removeAll(List.of("Healthy", "Checking", "The console is isolated"));
         assertEquals(Set.of(), titles, "seed " + seed);
     }
@@ -146,8 +149,10 @@ class CutOffTest {
         assertEquals(
                 List.of(REPLICA),
                 view.families().stream().map(DeploymentView.Family::master).toList());
-        assertEquals("A replaced master is back", Headline.of(view).title().text());
-        assertTrue(Headline.of(view).detail().text().startsWith(MASTER + " still accepts writes"));
+        assertEquals(
+                "A replaced master is back",
+                Headline.of(Assessment.of(view)).title().text());
+        assertTrue(Headline.of(Assessment.of(view)).detail().text().startsWith(MASTER + " still accepts writes"));
         assertEquals(
                 List.of(REPLICA),
                 view.nodes().stream()

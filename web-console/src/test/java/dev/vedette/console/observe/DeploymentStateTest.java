@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.condition.Headline;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
@@ -20,7 +21,7 @@ class DeploymentStateTest {
             new DeploymentState(3500, nowMillis - DeploymentState.SETTLE_MILLIS, host -> host.startsWith("127."));
 
     private Headline headline() {
-        return Headline.of(state.view(nowMillis));
+        return Headline.of(Assessment.of(state.view(nowMillis)));
     }
 
     /** Fails the poll of every node that has stopped reporting on the event bus. */

@@ -26,7 +26,7 @@ class FailoverFileTest {
         RecordingLog log = new RecordingLog();
         FailoverFile file = new FailoverFile(vertx, path, log);
         List<FailoverRecord> failovers = List.of(new FailoverRecord(
-                1, "m", "a", "b", "s", FailoverRecord.Phase.DONE, Map.of(), 1, 2, Message.NONE, 1, 0, List.of()));
+                1, "m", "a", "b", "s", FailoverRecord.Phase.DONE, Map.of(), 1, 2, Message.NONE, 0, List.of()));
         file.keep(failovers, 0).await();
         log.await("Cannot write the failover history");
         file.keep(failovers, 1000).await();

@@ -128,31 +128,41 @@ class FailoverLogTest {
 
     @Test
     void anAttemptThatWasGivenUpIsNoPartOfAFailoverAfterTheMasterWorkedAgain() {
-        log.recordWritableMaster("127.0.0.1:6379", 500);
+        log.recordWritableMaster("127.0.0.1:6379");
         say(1000, "s1", "+try-failover", MASTER);
         say(1100, "s1", "-failover-abort-no-good-slave", MASTER);
-        log.recordWritableMaster("127.0.0.1:6379", 2000);
-        log.recordWritableMaster("127.0.0.1:6379", 181_900);
+        log.recordWritableMaster("127.0.0.1:6379");
+
         say(182_300, "s1", "+planned-failover", MASTER);
         say(182_300, "s1", "+try-failover", MASTER);
         say(183_600, "s1", "+switch-master", SWITCHED);
 
         assertEquals(2, log.failovers().size());
         assertEquals(1300, latest().durationMillis());
-        assertEquals("manual failover", latest().cause().text());
-        assertEquals(1700, latest().writersMillis());
+        assertEquals("planned failover", latest().cause().text());
     }
 
     @Test
-    void countsFromTheLastMomentThatTheOldMasterTookWrites() {
-        log.recordWritableMaster("127.0.0.1:6379", 1000);
+    void aMasterThatStaysWritableDoesNotMakeAFailoverManual() {
+        say(1000, "s1", "+try-failover", MASTER);
+        log.recordWritableMaster("127.0.0.1:6379");
         say(6000, "s1", "+switch-master", SWITCHED);
-        log.recordWritableMaster("127.0.0.1:6380", 6100);
-        log.recordWritableMaster("127.0.0.1:6380", 9000);
 
-        assertEquals(0, latest().durationMillis(), "the sentinels heard of it when it was over");
-        assertEquals(5100, latest().writersMillis());
         assertEquals("cause unknown", latest().cause().text());
+    }
+
+    @Test
+    void aFailoverWhoseLastEventsAreLostEndsWithTheUndisputedMaster() {
+        say(1000, "s1", "+try-failover", MASTER);
+        log.settle("mymaster", "127.0.0.1:6379", 1000 + FailoverLog.SETTLE_MILLIS);
+        assertEquals(FailoverRecord.Phase.ELECTING, latest().phase());
+        log.settle("mymaster", "127.0.0.1:6379", 1001 + FailoverLog.SETTLE_MILLIS);
+        assertEquals(FailoverRecord.Phase.CLEARED, latest().phase());
+
+        say(60_000, "s1", "+sdown", MASTER);
+        log.settle("mymaster", "127.0.0.1:6380", 80_000);
+        assertEquals(FailoverRecord.Phase.DONE, latest().phase());
+        assertEquals("127.0.0.1:6380", latest().newMaster());
     }
 
     @Test
@@ -191,7 +201,7 @@ class FailoverLogTest {
 
     @Test
     void goesOnFromWhatAnEarlierRunKept() {
-        log.recordWritableMaster("127.0.0.1:6379", 900);
+        log.recordWritableMaster("127.0.0.1:6379");
         untilPromoted();
         say(2400, "s1", "+switch-master", SWITCHED);
         say(5000, "s1", "+sdown", "master mymaster 127.0.0.1 6380");
@@ -206,7 +216,6 @@ class FailoverLogTest {
         assertEquals(List.of(kept.get(1)), next.failovers(), "without the one that was under way");
         next.lost("127.0.0.1:6379", 2);
         assertEquals(2, next.failovers().getFirst().lostWrites());
-        assertEquals(1500, next.failovers().getFirst().writersMillis());
         next.recordSentinelEvent(
                 new SeenEvent(0, 9000, 9000, "s1", "#", "+sdown", "master mymaster 127.0.0.1 6380", Message.NONE));
         assertEquals(2, next.failovers().getFirst().number());
