@@ -118,3 +118,20 @@ class ModesTest(unittest.TestCase):
                              *shell, script.replace("$(NAMESPACE)", "default"))
             self.assertEqual(status, result.returncode)
             self.assertIn(output, result.stdout)
+
+    def test_without_lookups_and_hooks_a_node_refuses_the_volume_of_another_mode(self) -> None:
+        for options, names in [([], ["check-mode"]), (["--set=zone.nodeLabel=rack"], ["check-mode", "zone"])]:
+            containers = render(*options)["StatefulSet/vedette"]["spec"]["template"]["spec"]["initContainers"]
+            self.assertEqual(names, [container["name"] for container in containers])
+        self.assertIn({"name": "data", "mountPath": "/data"}, containers[0]["volumeMounts"])
+        *shell, script = containers[0]["args"]
+        check = [*shell, script.replace("/data", str(self.home))]
+        checked(attempt(*check))
+
+        (self.home / "vedette-server").write_text("#!/bin/sh\n")
+        (self.home / "vedette-server").chmod(0o755)
+        checked(attempt("env", f"PATH={self.home}:{os.environ['PATH']}", f"DATA={self.home}",
+                        CHART.parents[1] / "container/vedette-member", "standalone"))
+        result = attempt(*check)
+        self.assertEqual(1, result.returncode)
+        self.assertIn("Apply the chart again with the mode", result.stdout)

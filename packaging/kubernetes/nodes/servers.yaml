@@ -43,7 +43,7 @@ metadata:
     app.kubernetes.io/instance: vedette
   annotations:
     vedette.dev/replicas: "3"
-    checksum/pods: faab4678a985498ea94251c1f93c1f92bc2105591dfc366dd11cc89d94664b96
+    checksum/pods: 7fbe73cdeb32cb303d66cabc855ab0fbf97d847e45cde610565d8a50ded47cd3
 spec:
   serviceName: vedette
   replicas: 3
@@ -62,6 +62,7 @@ spec:
         app.kubernetes.io/component: server
       annotations:
         checksum/config: 55333d9e8a4807aaa837cea96a339f64adf14aaff210a1652be8bf5644349294
+        kubectl.kubernetes.io/default-container: server
     spec:
       terminationGracePeriodSeconds: 300
       automountServiceAccountToken: false
@@ -81,6 +82,34 @@ spec:
                 matchLabels:
                   app.kubernetes.io/name: vedette
                   app.kubernetes.io/component: server
+      initContainers:
+        - name: check-mode
+          args:
+            - sh
+            - -c
+            - |
+              [ -e /data/redis.conf ] || exit 0
+              echo "This volume is from a release in another mode, which cannot change to nodes mode. Its data is unchanged."
+              echo "Apply the chart again with the mode that the release had (sentinel if it set none), and delete this pod."
+              exit 1
+          resources:
+            limits:
+              memory: 64Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          terminationMessagePolicy: FallbackToLogsOnError
+          image: "vedette:latest"
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /config, readOnly: true}
+            - {name: secrets, mountPath: /secrets, readOnly: true}
       # Full host names need no search list.
       dnsConfig: {options: [{name: ndots, value: "4"}]}
       containers:

@@ -56,3 +56,22 @@ evidence of an earlier installation whose mode is unknown. The result replaces t
   {{- fail (printf "the kept volumes have sentinels, so they cannot be used in %s mode. Set mode to sentinel or quorum, or install under another name and import the data" $mode) -}}
 {{- end -}}
 {{- end }}
+
+{{/*
+The init container of a node, as a list item. `helm template | kubectl apply` has neither lookups nor hooks, and renders nodes mode by
+default. Only the other modes write /data/redis.conf. A rolling update stops at the first pod that fails this check.
+*/}}
+{{- define "vedette.modeContainer" -}}
+- name: check-mode
+  args:
+    - sh
+    - -c
+    - |
+      [ -e /data/redis.conf ] || exit 0
+      echo "This volume is from a release in another mode, which cannot change to nodes mode. Its data is unchanged."
+      echo "Apply the chart again with the mode that the release had (sentinel if it set none), and delete this pod."
+      exit 1
+  resources: {{- toYaml .Values.sidecar.resources | nindent 4 }}
+  terminationMessagePolicy: FallbackToLogsOnError
+  {{- include "vedette.container" . | nindent 2 }}
+{{- end }}

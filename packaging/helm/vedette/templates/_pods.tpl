@@ -208,18 +208,18 @@ topologySpreadConstraints:
 {{- end }}
 {{- end }}
 
+{{/* An init container, as a list item. */}}
 {{- define "vedette.zoneContainer" -}}
-initContainers:
-  - name: zone
-    args: [vedette-member, zone]
-    env:
-      - name: NODE
-        valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
-      - {name: ZONE_LABEL, value: {{ .Values.zone.nodeLabel | quote }}}
-      {{- include "vedette.zoneEnv" . | nindent 6 }}
-    resources: {{- toYaml .Values.sidecar.resources | nindent 6 }}
-    {{- include "vedette.container" . | nindent 4 }}
-      - {name: api, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+- name: zone
+  args: [vedette-member, zone]
+  env:
+    - name: NODE
+      valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+    - {name: ZONE_LABEL, value: {{ .Values.zone.nodeLabel | quote }}}
+    {{- include "vedette.zoneEnv" . | nindent 4 }}
+  resources: {{- toYaml .Values.sidecar.resources | nindent 4 }}
+  {{- include "vedette.container" . | nindent 2 }}
+    - {name: api, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
 {{- end }}
 
 {{- define "vedette.apiVolume" -}}

@@ -51,7 +51,9 @@ spec:
   {{- include "vedette.pod" (list . .Values.sentinel) | nindent 2 }}
   {{- include "vedette.antiAffinity" (list . "sentinel") | nindent 2 }}
   {{- with .Values.sentinel.topologySpreadConstraints }}{{ include "vedette.topologySpread" (list $ . "sentinel") | nindent 2 }}{{ end }}
-  {{- if (.Values.zone).nodeLabel }}{{ include "vedette.zoneContainer" . | nindent 2 }}{{ end }}
+  {{- if (.Values.zone).nodeLabel }}
+  initContainers: {{- include "vedette.zoneContainer" . | nindent 4 }}
+  {{- end }}
   containers:
     - name: sentinel
       args:

@@ -41,6 +41,9 @@ metadata:
     {{- with .Values.server.podLabels }}{{ include "vedette.podLabels" . | nindent 4 }}{{ end }}
   annotations:
     checksum/config: {{ include "vedette.redisConf" . | sha256sum }}
+    {{- if eq (include "vedette.mode" .) "nodes" }}
+    kubectl.kubernetes.io/default-container: server
+    {{- end }}
     {{- with .Values.server.podAnnotations }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
   terminationGracePeriodSeconds: {{ .Values.server.terminationGracePeriodSeconds }}
@@ -52,12 +55,16 @@ spec:
   {{- include "vedette.pod" (list . .Values.server) | nindent 2 }}
   {{- include "vedette.antiAffinity" (list . "server") | nindent 2 }}
   {{- with .Values.server.topologySpreadConstraints }}{{ include "vedette.topologySpread" (list $ . "server") | nindent 2 }}{{ end }}
-  {{- if (.Values.zone).nodeLabel }}{{ include "vedette.zoneContainer" . | nindent 2 }}{{ end }}
   {{- if eq (include "vedette.mode" .) "nodes" }}
+  initContainers: {{- include "vedette.modeContainer" . | nindent 4 }}
+    {{- if (.Values.zone).nodeLabel }}{{ include "vedette.zoneContainer" . | nindent 4 }}{{ end }}
   # Full host names need no search list.
   dnsConfig: {options: [{name: ndots, value: "4"}]}
   containers: {{- include "vedette.nodeContainer" . | nindent 4 }}
   {{- else }}
+  {{- if (.Values.zone).nodeLabel }}
+  initContainers: {{- include "vedette.zoneContainer" . | nindent 4 }}
+  {{- end }}
   containers:
     - name: server
       args:
