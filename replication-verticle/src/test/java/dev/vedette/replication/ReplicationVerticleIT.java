@@ -82,6 +82,7 @@ class ReplicationVerticleIT {
         switch (message.body()) {
             case ToStore.StopApplying _ -> message.reply(START, LocalCodec.OPTIONS);
             case ToStore.MayKeepWrites _ -> message.reply(true);
+            case ToStore.MasterLostData _ -> message.reply(0L);
             case ToStore.KeepData _ -> message.reply(null);
             case ToStore.LoadSnapshot snapshot -> {
                 StreamIdentity loaded = StreamIdentity.fresh(snapshot.replid(), snapshot.offset());

@@ -105,6 +105,8 @@ final class EffectRunner {
                 nodeCommands.catchUp(
                         order.link(), shown(order.source()), order.source().port());
             case Effect.AcceptMaster order -> nodeCommands.acceptMaster(order.link(), order.replid());
+            case Effect.RefuseSync order -> nodeCommands.refuseSync(order.link(), order.replid());
+            case Effect.DisconnectReplicas order -> nodeCommands.disconnectReplicas(order.link());
             case Effect.RewriteConfig order -> nodeCommands.rewriteConfig(order.link());
             case Effect.Unpause order -> nodeCommands.unpause(order.link());
             case Effect.AbortHandover order -> nodeCommands.abortHandover(order.link());

@@ -72,7 +72,11 @@ final class Compatibility {
     /** The replica keeps its data after the error, and retries every second. */
     private void admitUnlessLastCopy(ServedReplica replica, ReplicaProbe.Data data, Runnable admit) {
         // A server that has never replicated requests the offset 1.
-        if (data == ReplicaProbe.Data.EXPENDABLE || (data == ReplicaProbe.Data.UNKNOWN && replica.link.offset() <= 1)) {
+        boolean replicated = replica.link.offset() > 1;
+        if (data == ReplicaProbe.Data.EMPTY && replicated) {
+            node.store().tell(new ToStore.EmptyCopyFound(replica.link.replid(), replica.link.offset() - 1));
+        }
+        if (data != ReplicaProbe.Data.PROMOTABLE && (data != ReplicaProbe.Data.UNKNOWN || !replicated)) {
             admit.run();
             return;
         }

@@ -14,6 +14,8 @@ import dev.vedette.bus.local.ToStore.SnapshotTarget;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.ServerServices;
 import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.rdb.ReplicaProfile;
+import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
@@ -285,7 +287,10 @@ final class FullSyncs {
         replica.cursor = backlog.cursorAt(current.cutOffset());
         current.replicas.add(replica);
         if (!replica.link.bareSync()) {
-            replicas.send(replica, "+FULLRESYNC " + current.replid() + " " + current.cutOffset() + "\r\n");
+            boolean warns = replica.link.mayHoldLostData()
+                    && ServerVersion.VEDETTE.equals(replica.link.profile().announced());
+            String warning = warns ? " " + ReplicaProfile.STARTED_EMPTY : "";
+            replicas.send(replica, "+FULLRESYNC " + current.replid() + " " + current.cutOffset() + warning + "\r\n");
         }
         if (streamed) {
             replicas.send(replica, "$EOF:" + current.mark + "\r\n");

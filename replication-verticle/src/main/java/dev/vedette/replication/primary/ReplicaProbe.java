@@ -22,7 +22,9 @@ record ReplicaProbe(ServerVersion version, Set<BundledModule> modules, Data data
 
     /** The value of a replica's data to a master that has restarted empty. */
     enum Data {
-        /** The replica has no keys or no sentinels, or was not queried. */
+        /** The replica has no keys. */
+        EMPTY,
+        /** The replica has no sentinels, or was not queried. */
         EXPENDABLE,
         /** The replica has refused a query, or has had no master since its start or its last REPLICAOF. */
         UNKNOWN,
@@ -71,7 +73,7 @@ record ReplicaProbe(ServerVersion version, Set<BundledModule> modules, Data data
                 keyspace instanceof Reply.Bulk && !PeerQuery.infoText(keyspace).contains(":keys=");
         boolean unmonitored = replies.get(2).elements().contains(new Reply.Int(0));
         if (empty || unmonitored) {
-            return Data.EXPENDABLE;
+            return empty ? Data.EMPTY : Data.EXPENDABLE;
         }
         if (replies.stream().anyMatch(Reply.Error.class::isInstance)) {
             return Data.UNKNOWN;

@@ -7,6 +7,7 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.bus.local.ToStore.MasterLostData.Evidence;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.ServerServices;
@@ -51,11 +52,9 @@ final class DataGuard {
     /**
      * Checks whether the master's data may replace this node's. The future is already complete if no data is at risk,
      * and fails with {@link EmptyMasterException} if the master is refused. It also fails if the store cannot keep its data.
-     *
-     * @param replid the master's replication ID
-     * @param offset the master's replication offset
      */
-    Future<Void> admit(ReplicationConfig config, Follow master, String replid, long offset) {
+    Future<Void> admit(ReplicationConfig config, Follow master, Handshake.Step.Full offer) {
+        String replid = offer.replid();
         StreamIdentity mine = node.history().identity();
         if (replid.equals(mine.replid())) {
             return Future.succeededFuture();
@@ -69,59 +68,58 @@ final class DataGuard {
                         ? check(config, master, mine, replid, answer.result())
                                 .compose(_ -> protect(
                                         config, master, mine, answer.result().sharedWith(mine)))
-                        : checkWithoutInfo(config, master, replid, offset, reason(answer.cause()))
+                        : checkWithoutInfo(config, master, offer, reason(answer.cause()))
                                 .compose(_ -> protect(config, master, mine, MasterInfo.UNRELATED)));
     }
 
-    /** In quorum mode and cluster mode, the map knows whether the master has lost data. */
     private Future<Void> check(
             ReplicationConfig config, Follow master, StreamIdentity mine, String replid, MasterInfo info) {
         String finding = "is empty (or recently started empty) and lacks this replica's replication history";
         // Redis with an AOF shows its empty start only until its first write.
-        boolean lostData = !master.fenced()
-                && (info.lostDataOf(mine)
-                        || (replid.equals(emptiedReplid) && info.sharedWith(mine) == MasterInfo.UNRELATED));
+        boolean unrelated = info.sharedWith(mine) == MasterInfo.UNRELATED;
+        boolean lostData = info.lostDataOf(mine) || (replid.equals(emptiedReplid) && unrelated);
         emptiedReplid = lostData ? replid : "";
-        if (config.refuseEmptyMaster()
-                && info.empty()
-                && info.sharedWith(mine) == MasterInfo.UNRELATED
-                && !(lostData && info.isYoung())) {
-            return refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding);
-        }
-        return lostData
-                ? refuseIfThereAreKeys(
-                        new ToStore.MasterLostData(master.term(), replid, info.isYoung()), master, finding)
-                : Future.succeededFuture();
+        return judge(master, replid, lostData && info.isYoung() ? Evidence.CERTAIN : Evidence.NONE, finding)
+                .compose(_ -> config.refuseEmptyMaster() && info.empty() && unrelated
+                        ? refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding)
+                        : Future.succeededFuture());
     }
 
     /** A promoted replica continues this node's offsets, whereas a master that has lost its data starts again at 0. */
     private Future<Void> checkWithoutInfo(
-            ReplicationConfig config, Follow master, String replid, long offset, String failure) {
+            ReplicationConfig config, Follow master, Handshake.Step.Full offer, String failure) {
         node.log().log(INFO, "Could not read the master's replication IDs from INFO: " + failure);
         long shared = node.history().sharedOffset();
         long reached = shared < 0 ? node.history().identity().offset() : shared;
-        if (offset <= reached / 2 && !replid.equals(restartedReplid)) {
-            restartedReplid = replid;
+        if (offer.offset() <= reached / 2 && !offer.replid().equals(restartedReplid)) {
+            restartedReplid = offer.replid();
             restartedMillis = node.nowMillis();
         }
-        boolean restarted = replid.equals(restartedReplid);
+        boolean restarted = offer.replid().equals(restartedReplid);
+        // This may be a Redis that has loaded its AOF, which the sentinels never replace.
+        boolean suspected = restarted && node.nowMillis() - restartedMillis < MasterInfo.YOUNG_SECONDS * 1000L;
+        Evidence evidence = offer.startedEmpty() ? Evidence.CERTAIN : suspected ? Evidence.SUSPECTED : Evidence.NONE;
         String finding =
                 "has restarted its offsets and may be empty, and its INFO is unavailable (masteruser needs +info)";
-        if (!config.refuseEmptyMaster()) {
-            // This may be a Redis that has loaded its AOF, which the sentinels never replace.
-            boolean young = node.nowMillis() - restartedMillis < MasterInfo.YOUNG_SECONDS * 1000L;
-            return restarted && young && !master.fenced()
-                    ? refuseIfThereAreKeys(new ToStore.MasterLostData(master.term(), "", true), master, finding)
-                    : Future.succeededFuture();
-        }
-        if (restarted) {
-            return refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding);
-        }
-        node.log().log(
-                WARNING,
-                "replica-refuse-empty-master cannot check whether the master has keys, and accepts it because of its"
-                        + " offset. Give masteruser the permission +info.");
-        return Future.succeededFuture();
+        return judge(master, offer.replid(), evidence, finding).compose(_ -> {
+            if (config.refuseEmptyMaster() && restarted) {
+                return refuseIfThereAreKeys(new ToStore.CountKeys(), master, finding);
+            }
+            if (config.refuseEmptyMaster()) {
+                node.log().log(
+                        WARNING,
+                        "replica-refuse-empty-master cannot check whether the master has keys, and accepts it because of"
+                                + " its offset. Give masteruser the permission +info.");
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    /** In quorum mode and cluster mode, the map knows whether the master has lost data. */
+    private Future<Void> judge(Follow master, String replid, Evidence evidence, String finding) {
+        return master.fenced()
+                ? Future.succeededFuture()
+                : refuseIfThereAreKeys(new ToStore.MasterLostData(master.term(), replid, evidence), master, finding);
     }
 
     /** @param count a request for the number of keys to protect */

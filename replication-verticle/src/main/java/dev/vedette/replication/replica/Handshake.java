@@ -49,8 +49,12 @@ final class Handshake {
          */
         record Continue(@Nullable String replid) implements Step {}
 
-        /** A full sync follows. */
-        record Full(String replid, long offset) implements Step {}
+        /**
+         * A full sync follows.
+         *
+         * @param startedEmpty true if a Vedette master reports that it started empty less than a minute ago
+         */
+        record Full(String replid, long offset, boolean startedEmpty) implements Step {}
 
         /** The master does not support PSYNC. Send these bytes (SYNC); a full sync follows. */
         record OldSync(Buffer bytes) implements Step {}
@@ -298,7 +302,7 @@ final class Handshake {
                 long offset = Long.parseLong(words.get(2));
                 if (offset >= 0) {
                     log.log(INFO, "Full resync from master: " + replid + ":" + offset);
-                    return new Step.Full(replid, offset);
+                    return new Step.Full(replid, offset, words.contains(ReplicaProfile.STARTED_EMPTY));
                 }
             }
         } catch (NumberFormatException e) {

@@ -357,7 +357,7 @@ final class MasterLink implements FullSync.Link {
             case Handshake.Step.Fenced fenced -> end(new Ending.Fenced());
             case Handshake.Step.AskPosition ask -> askPosition();
             case Handshake.Step.Continue go -> continueStream(go.replid());
-            case Handshake.Step.Full full -> considerSync(full.replid(), full.offset());
+            case Handshake.Step.Full full -> considerSync(full);
             case Handshake.Step.OldSync old -> {
                 bareSync = true;
                 socket.send(old.bytes());
@@ -425,10 +425,10 @@ final class MasterLink implements FullSync.Link {
     // ------------------------------------------------------------------ full sync
 
     /** Handles +FULLRESYNC. The socket stays paused until {@link DataGuard} allows the sync. */
-    private void considerSync(String replid, long offset) {
-        Future<Void> admitted = guard.admit(config, to, replid, offset);
+    private void considerSync(Handshake.Step.Full offer) {
+        Future<Void> admitted = guard.admit(config, to, offer);
         if (admitted.succeeded()) {
-            startSync(replid, offset);
+            startSync(offer.replid(), offer.offset());
             return;
         }
         hold();
@@ -437,7 +437,7 @@ final class MasterLink implements FullSync.Link {
                 return;
             }
             if (answer.succeeded()) {
-                startSync(replid, offset);
+                startSync(offer.replid(), offer.offset());
             } else if (answer.cause() instanceof DataGuard.EmptyMasterException) {
                 end(new Ending.EmptyMaster(reason(answer.cause())));
             } else {

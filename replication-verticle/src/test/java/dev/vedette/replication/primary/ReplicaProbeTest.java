@@ -21,14 +21,14 @@ class ReplicaProbeTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a monitored replica with keys, 0, db3:keys=1, 1, PROMOTABLE",
-        "an empty cache, 0, '', 3, EXPENDABLE",
+        "an empty cache, 0, '', 3, EMPTY",
         "no sentinels, 0, db0:keys=1, 0, EXPENDABLE",
         "a server that has just joined or restarted, -1, db0:keys=1, 3, UNKNOWN",
         "no permissions, 0, , , UNKNOWN",
         "no +info, 0, , 1, UNKNOWN",
         "no +info and no sentinels, 0, , 0, EXPENDABLE",
         "no +pubsub, 0, db0:keys=1, , UNKNOWN",
-        "no +pubsub and no keys, 0, '', , EXPENDABLE"
+        "no +pubsub and no keys, 0, '', , EMPTY"
     })
     void onlyDataThatSentinelsCannotPromoteIsExpendable(
             String name,

@@ -68,8 +68,14 @@ class HandshakeTest {
         assertInstanceOf(Step.AskPosition.class, handshake.line("+OK"));
         assertEquals(resp("PSYNC", "?", "-1"), handshake.psync(null).toString());
         Step.Full full = assertInstanceOf(Step.Full.class, handshake.line("+FULLRESYNC " + A + " 1234"));
-        assertEquals(A, full.replid());
-        assertEquals(1234, full.offset());
+        assertEquals(new Step.Full(A, 1234, false), full);
+    }
+
+    @Test
+    void aVedetteMasterReportsItsEmptyStart() {
+        Handshake handshake = identified();
+        handshake.psync(null);
+        assertEquals(new Step.Full(A, 7, true), handshake.line("+FULLRESYNC " + A + " 7 started-empty"));
     }
 
     private static Handshake identified() {

@@ -44,6 +44,15 @@ public final class ServerCommands {
         send(link, "SLAVEOF", replid, "ACCEPT");
     }
 
+    /** Makes the server refuse a full sync with the server that has this replication ID. */
+    public void refuseSync(LinkId.ToNode link, String replid) {
+        send(link, "SLAVEOF", replid, "REFUSE");
+    }
+
+    public void disconnectReplicas(LinkId.ToNode link) {
+        send(link, "CLIENT", "KILL", "TYPE", "slave");
+    }
+
     /** Disconnects a server's clients, so that they look up the master or a replica again. */
     public void disconnectClients(LinkId.ToNode link) {
         send(link, "CLIENT", "KILL", "TYPE", "normal");

@@ -1,5 +1,7 @@
 package dev.vedette.sentinel.decide;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A summary of a node's dataset, taken from INFO: replication history, offset and key count.
  *
@@ -13,6 +15,8 @@ package dev.vedette.sentinel.decide;
  * @param refusedReplid the replication ID of the server with which this one refuses a full sync, because the master of the two has restarted
  *     empty; otherwise empty
  * @param young true if the node started less than {@link #YOUNG_SECONDS} ago
+ * @param emptyHistory the position of a replica that had no keys when it synced with an emptied master. That replica reports it, or
+ *     else the master; otherwise null
  */
 public record DatasetSummary(
         String replid,
@@ -22,7 +26,11 @@ public record DatasetSummary(
         long keys,
         boolean loadedNothing,
         String refusedReplid,
-        boolean young) {
+        boolean young,
+        @Nullable Position emptyHistory) {
+
+    /** An offset in the history of a replication ID. */
+    public record Position(String replid, long offset) {}
 
     public static final long YOUNG_SECONDS = 60;
 
@@ -30,7 +38,8 @@ public record DatasetSummary(
     public static final long KEYS_UNKNOWN = -1;
 
     /** The value before the node's first INFO reply. */
-    public static final DatasetSummary UNKNOWN = new DatasetSummary("", "", -1, 0, KEYS_UNKNOWN, false, "", false);
+    public static final DatasetSummary UNKNOWN =
+            new DatasetSummary("", "", -1, 0, KEYS_UNKNOWN, false, "", false, null);
 
     /** Returns true if this replication ID is the current or the previous replication ID of the other dataset. */
     boolean isOfHistory(DatasetSummary those) {
@@ -40,6 +49,11 @@ public record DatasetSummary(
     /** Returns true if the ID is this dataset's current or previous replication ID. */
     boolean hasId(String id) {
         return !id.isEmpty() && (id.equals(replid) || id.equals(replid2));
+    }
+
+    /** Returns true if this node knows that the history of the other dataset continued to a state without keys. */
+    boolean showsDeletionOf(DatasetSummary those) {
+        return emptyHistory != null && emptyHistory.replid.equals(those.replid) && emptyHistory.offset > those.offset;
     }
 
     /** Returns the last offset that this node has of the given replication ID, or -1 if it does not know the ID. */

@@ -145,6 +145,12 @@ public sealed interface Effect {
     /** Sends {@code SLAVEOF replid ACCEPT}, which ends the refusal of a full sync from that emptied master. The reply is ignored. */
     record AcceptMaster(LinkId.ToNode link, String replid) implements Effect {}
 
+    /** Sends {@code SLAVEOF replid REFUSE}, so that an emptied master and a replica do not sync. The ID is that of the other server. */
+    record RefuseSync(LinkId.ToNode link, String replid) implements Effect {}
+
+    /** Disconnects the replicas of a Redis or Valkey master, which restarts its delay before a full sync. */
+    record DisconnectReplicas(LinkId.ToNode link) implements Effect {}
+
     /** Sends CONFIG REWRITE. */
     record RewriteConfig(LinkId.ToNode link) implements Effect {}
 

@@ -165,7 +165,8 @@ final class Election {
             return master;
         }
         // A failover cannot help if no replica would serve better than the master.
-        String reasons = handedOver ? null : FailoverViability.reasonsAgainstAll(t, master);
+        boolean hasCandidate = handedOver || ReplicationCycle.mayRestoreMaster(t, master);
+        String reasons = hasCandidate ? null : FailoverViability.reasonsAgainstAll(t, master);
         if (reasons == null
                 && failover.blockedReasons() != null
                 && master.node().link().pingError() != null) {

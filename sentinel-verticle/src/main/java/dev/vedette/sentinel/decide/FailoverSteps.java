@@ -72,6 +72,9 @@ final class FailoverSteps {
     static Master startSelection(StepContext t, Master before) {
         Master master = deselect(t, before).with(before.failover().to(State.SELECT_SLAVE, t.now()));
         t.warn("+failover-state-select-slave", master);
+        if (ReplicationCycle.exists(t, master)) {
+            master = master.with(Probing.askInfo(t, master, master.node()));
+        }
         return Probing.askReplicas(t, master);
     }
 
@@ -85,6 +88,9 @@ final class FailoverSteps {
         String reasons = FailoverViability.reasonsAgainstAll(t, master);
         if (mayWait && !Selection.complete(t, master, failover.stateSinceMs()) && reasons == null) {
             return master;
+        }
+        if (!failover.forced() && !mandateOver(t, master) && ReplicationCycle.mayRestoreMaster(t, master)) {
+            return restoreMaster(t, master);
         }
         Replica chosen = Selection.handedOverTo(t, master);
         if (chosen == null) {
@@ -112,6 +118,17 @@ final class FailoverSteps {
         chosen = chosen.with(Reconf.PROMOTED, t.now());
         t.note("+failover-state-send-slaveof-noone", master, chosen);
         return master.with(chosen).with(failover.promoting(chosen.address()).to(State.SEND_SLAVEOF_NOONE, t.now()));
+    }
+
+    /** Ends the failover without a new configuration, once the master has confirmed its state. */
+    private static Master restoreMaster(StepContext t, Master master) {
+        if (!master.node().isInfoCurrent()
+                || master.node().infoMs() <= master.failover().stateSinceMs()) {
+            return master;
+        }
+        Master restored = ReplicationCycle.restoreMaster(t, master);
+        t.warn("-failover-abort-master-is-back", restored);
+        return abort(t, restored, 0, REPEAT_ORDER_MS);
     }
 
     /** Returns the replica to promote, or null if none qualifies. */

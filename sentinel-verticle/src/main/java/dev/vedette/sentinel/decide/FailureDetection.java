@@ -53,7 +53,8 @@ final class FailureDetection {
         long downAfterMs = master.settings().downAfterMs();
         boolean silent = isSilent(t, master, server.link());
         boolean turnedReplica = server.role() == Info.Role.REPLICA
-                && t.at.since(server.roleSinceMs()) > downAfterMs + 2 * t.rules.ms(Timer.INFO_PERIOD);
+                && (t.at.since(server.roleSinceMs()) > downAfterMs + 2 * t.rules.ms(Timer.INFO_PERIOD)
+                        || ReplicationCycle.exists(t, master));
         boolean rebooting = master.rebootSinceMs() != NEVER
                 && t.at.since(master.rebootSinceMs()) > master.settings().rebootDownAfterMs();
         boolean withoutData =

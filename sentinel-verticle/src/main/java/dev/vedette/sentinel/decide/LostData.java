@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each sentinel decides from its own INFO replies, and the usual ODOWN quorum applies. A sentinel that did not know the
  * master before its restart takes the former history from a replica that has not synced with it.
  *
- * <p>Vedette servers refuse that sync until the failover. If there will be none, the sentinel ends the refusal.
+ * <p>Vedette servers refuse that sync until the failover, and a sentinel that has detected the loss holds it back where they cannot. If
+ * there will be no failover, the sentinel ends the refusal.
  */
 final class LostData {
 
@@ -33,6 +34,9 @@ final class LostData {
      * down during this time.
      */
     private static final long REPLICA_WAIT_MS = 1000;
+
+    /** How long a master keeps refusing a replica that is unreachable. It equals the time for which a Vedette replica resumes its own refusal. */
+    private static final long RETURN_MS = 600_000;
 
     private LostData() {}
 
@@ -90,6 +94,7 @@ final class LostData {
         }
         Replica holder = holder(t, master, restart);
         if (holder != null) {
+            holdSyncs(t, master, restart);
             return restart.stage() == Stage.LOST ? master : lost(t, master, restart, holder);
         }
         if (answersMissing && t.at.since(restart.sinceMs()) <= master.settings().downAfterMs()) {
@@ -159,21 +164,83 @@ final class LostData {
 
     private static boolean hasMissedDeletion(Master master, DatasetSummary its) {
         MasterRestart deletion = master.restart();
-        return deletion != null
+        boolean missed = deletion != null
+                && deletion.stage() == Stage.DELETED
                 && its.isOfHistory(deletion.before())
                 && its.offset() <= deletion.before().offset();
+        for (Replica other : master.replicas()) {
+            missed |= other.node().contents().showsDeletionOf(its);
+        }
+        return missed || master.node().contents().showsDeletionOf(its);
+    }
+
+    /** Keeps the replicas that have the lost data from syncing with the master. Acts once per INFO reply of the server that can do so. */
+    private static void holdSyncs(StepContext t, Master master, MasterRestart restart) {
+        MonitoredServer emptied = master.node();
+        Replica unguarded = null;
+        for (Replica replica : master.replicas()) {
+            MonitoredServer server = replica.node();
+            if (server.role() != Role.REPLICA || !holds(t, master, restart, replica)) {
+                continue;
+            }
+            if (!server.isVedette()) {
+                unguarded = unguarded == null || isFurther(replica, unguarded) ? replica : unguarded;
+            } else if (server.infoMs() == t.now()
+                    && server.contents().refusedReplid().isEmpty()) {
+                t.act(new Effect.RefuseSync(
+                        master.linkTo(server.address()), emptied.contents().replid()));
+            }
+        }
+        if (unguarded == null || emptied.infoMs() != t.now()) {
+            return;
+        }
+        LinkId.ToNode link = master.linkTo(emptied.address());
+        if (!emptied.isVedette() && !isOutvoted(master)) {
+            t.act(new Effect.DisconnectReplicas(link));
+        } else if (emptied.isVedette() && emptied.contents().refusedReplid().isEmpty()) {
+            t.act(new Effect.RefuseSync(link, unguarded.node().contents().replid()));
+        }
+    }
+
+    /** Returns true if enough sentinels for a failover run, but have not agreed within the master's first minute. Redis's never do. */
+    private static boolean isOutvoted(Master master) {
+        int running = 1;
+        for (KnownSentinel sentinel : master.sentinels()) {
+            running += sentinel.health().down() ? 0 : 1;
+        }
+        return !master.node().contents().young()
+                && !master.down().down()
+                && running >= Math.max(master.majority(), master.settings().quorum());
     }
 
     /** Lets the refused syncs start, once a replica with the lost data has had a minute to return. Acts once per INFO reply. */
     private static void endRefusals(StepContext t, Master master) {
         if (!master.node().contents().young() && FailureDetection.looksSane(t, master)) {
-            endRefusal(t, master, master.node());
+            if (!awaitsRefusedReplica(t, master)) {
+                endRefusal(t, master, master.node());
+            }
             master.replicas().forEach(replica -> endRefusal(t, master, replica.node()));
         }
     }
 
+    /** Returns true if the replica that the master refuses may be restarting, or has not replied to this sentinel yet. */
+    private static boolean awaitsRefusedReplica(StepContext t, Master master) {
+        String refused = master.node().contents().refusedReplid();
+        for (Replica replica : master.replicas()) {
+            MonitoredServer server = replica.node();
+            boolean mayBeRefused = server.contents().keys() == DatasetSummary.KEYS_UNKNOWN
+                    || (server.health().down() && server.contents().hasId(refused));
+            if (mayBeRefused && t.at.since(Math.max(server.infoMs(), server.roleSinceMs())) < RETURN_MS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static void endRefusal(StepContext t, Master master, MonitoredServer server) {
-        if (server.infoMs() == t.now() && !server.contents().refusedReplid().isEmpty()) {
+        if (server.infoMs() == t.now()
+                && !server.health().down()
+                && !server.contents().refusedReplid().isEmpty()) {
             t.act(new Effect.AcceptMaster(
                     master.linkTo(server.address()), master.node().contents().replid()));
         }
@@ -247,6 +314,7 @@ final class LostData {
         return hasReported(restart, replica)
                 && its.keys() > 0
                 && its.isOfHistory(before)
+                && !hasMissedDeletion(master, its)
                 && (its.offset() >= before.offset() || !ReplicaHistory.isOutdated(t, master, replica))
                 && its.offset() > master.node().contents().sharedWith(its.replid())
                 && (before.keys() != 0 || its.offset() > before.offset());

@@ -91,6 +91,7 @@ final class Probing {
         boolean urgent = master.node().health().down()
                 || replica.node().persistence().loadingIndexes()
                 || LostData.isChecking(master)
+                || ReplicationCycle.isPossible(t, master)
                 || master.down().down()
                 || master.failover().inProgress()
                 || replica.reported().linkDownMs() != 0

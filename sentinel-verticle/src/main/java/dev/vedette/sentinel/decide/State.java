@@ -64,6 +64,12 @@ public record State(
         });
     }
 
+    /** Returns true if a process pause that is long enough for TILT mode has ended within this time, even if no step has noticed it yet. */
+    public boolean wasPausedWithin(long ms, Rules rules, long nowMs) {
+        return (tilt && nowMs - tiltSinceMs < ms)
+                || (tickMs != Moment.NEVER && nowMs - tickMs > rules.ms(Timer.TILT_TRIGGER));
+    }
+
     State ticked(long nowMs) {
         return with(d -> d.tickMs = nowMs);
     }

@@ -18,6 +18,7 @@
  *   <tr><td>{@code Discovery}</td><td>INFO replies: replicas, roles, reboots, failover progress</td></tr>
  *   <tr><td>{@code Hellos}</td><td>hellos and bus announcements: sentinels, epochs, configurations</td></tr>
  *   <tr><td>{@code LostData}</td><td>detecting a master that restarted without its data</td></tr>
+ *   <tr><td>{@code ReplicationCycle}</td><td>detecting a master that replicates from its own replica</td></tr>
  *   <tr><td>{@code FailureDetection}</td><td>SDOWN, ODOWN and is-master-down-by-addr</td></tr>
  *   <tr><td>{@code Election}</td><td>leader election</td></tr>
  *   <tr><td>{@code QuorumFailover}</td><td>replaces elections and the adoption of hellos in quorum mode</td></tr>
@@ -57,6 +58,8 @@
  *       <td>-failover-abort-master-is-back</td></tr>
  *   <tr><td>SELECT_SLAVE</td><td>fresh INFO from every eligible replica, or 1 s has passed</td>
  *       <td>SEND_SLAVEOF_NOONE</td><td>+selected-slave +failover-state-send-slaveof-noone</td></tr>
+ *   <tr><td>SELECT_SLAVE</td><td>the master is in a replication cycle and has every write, so it is restored</td><td>NONE</td>
+ *       <td>-failover-abort-master-is-back</td></tr>
  *   <tr><td>SELECT_SLAVE</td><td>no suitable replica, or the mandate expired</td><td>NONE</td>
  *       <td>-failover-abort-no-good-slave</td></tr>
  *   <tr><td>WAIT_PROMOTION</td><td>the master became unreachable during FAILOVER</td><td>SELECT_SLAVE</td>

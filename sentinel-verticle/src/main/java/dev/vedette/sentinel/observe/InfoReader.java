@@ -44,6 +44,8 @@ final class InfoReader implements InfoFields.Visitor {
     private boolean startedEmpty;
     private boolean young;
     private String refusedReplid = "";
+    private String emptyHistoryReplid = "";
+    private long emptyHistoryOffset;
     private boolean appendOnly;
     private boolean asyncLoading;
     private boolean loadingIndexes;
@@ -103,7 +105,10 @@ final class InfoReader implements InfoFields.Visitor {
                 hasKeyspaceSection && !loading ? keys : DatasetSummary.KEYS_UNKNOWN,
                 startedEmpty || (loadedKeys == 0 && loadedExpired == 0 && !appendOnly),
                 refusedReplid,
-                young);
+                young,
+                emptyHistoryReplid.isEmpty()
+                        ? null
+                        : new DatasetSummary.Position(emptyHistoryReplid, emptyHistoryOffset));
     }
 
     @Override
@@ -133,6 +138,8 @@ final class InfoReader implements InfoFields.Visitor {
             case "master_replid2" -> replid2 = value;
             case "second_repl_offset" -> secondOffset = number(value);
             case "master_refused_replid", "replica_refused_replid" -> refusedReplid = value;
+            case "empty_history_replid" -> emptyHistoryReplid = value;
+            case "empty_history_offset" -> emptyHistoryOffset = number(value);
             case "uptime_in_seconds" -> young = number(value) < DatasetSummary.YOUNG_SECONDS;
             case "started_empty" -> startedEmpty = number(value) != 0;
             case "loading" -> loading = number(value) != 0;

@@ -14,6 +14,7 @@ import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.State;
 import dev.vedette.syntax.Glob;
 import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -30,12 +31,19 @@ final class SentinelFamily {
 
     private static final String NOT_AN_INTEGER = "value is not an integer or out of range";
 
+    /** The time to read the hellos that have arrived during a process pause. */
+    private static final long CATCH_UP_MS = 250;
+
+    private static final long RESUMING_MS = 1000;
+
+    private final Vertx vertx;
     private final SentinelAccess access;
     private final SentinelSet settingsOfMasters;
     private final SentinelConfigCommands settingsOfAll;
     private final QuorumCommands quorum;
 
-    SentinelFamily(SentinelAccess access) {
+    SentinelFamily(Vertx vertx, SentinelAccess access) {
+        this.vertx = vertx;
         this.access = access;
         this.settingsOfMasters = new SentinelSet(access);
         this.settingsOfAll = new SentinelConfigCommands(access);
@@ -58,10 +66,10 @@ final class SentinelFamily {
                         about("flushconfig", "Rewrites the configuration file.", 2)
                                 .runs(call -> StateMachineRequests.ask(access, call, Event.FlushConfig::new)),
                         about("get-master-addr-by-name", "Returns the address of a master.", 3)
-                                .runs(this::masterAddress),
+                                .runs(whenCurrent(this::masterAddress)),
                         about("get-primary-addr-by-name", "Returns the address of a master.", 3)
                                 .since("8.0.0")
-                                .runs(this::masterAddress),
+                                .runs(whenCurrent(this::masterAddress)),
                         help(),
                         about("info-cache", "Shows the last INFO of each data node.", -3)
                                 .runs(this::infoCache),
@@ -76,8 +84,8 @@ final class SentinelFamily {
                                         6)
                                 .since("8.0.0")
                                 .runs(this::isMasterDown),
-                        about("master", "Describes a master.", 3).runs(this::master),
-                        about("masters", "Describes all masters.", 2).runs(this::masters),
+                        about("master", "Describes a master.", 3).runs(whenCurrent(this::master)),
+                        about("masters", "Describes all masters.", 2).runs(whenCurrent(this::masters)),
                         about("monitor", "Starts monitoring a master.", 6).runs(this::monitor),
                         about("myid", "Returns the run ID of this sentinel.", 2)
                                 .runs(call -> call.answer(
@@ -92,10 +100,10 @@ final class SentinelFamily {
                                 .runs(this::pendingScripts),
                         about("primaries", "Describes all masters.", 2)
                                 .since("8.0.0")
-                                .runs(this::masters),
+                                .runs(whenCurrent(this::masters)),
                         about("primary", "Describes a master.", 3)
                                 .since("8.0.0")
-                                .runs(this::master),
+                                .runs(whenCurrent(this::master)),
                         about("quorum", "Inspects or repairs the voters of a master in quorum mode.", -4)
                                 .runs(quorum::quorum),
                         about("remove", "Stops monitoring a master.", 3)
@@ -135,6 +143,20 @@ final class SentinelFamily {
     }
 
     // ------------------------------------------------------------------ queries
+
+    /**
+     * Delays a query for the master right after a process pause. It would otherwise overtake the news of a failover, and send the client back
+     * to the former master. Some clients, such as kombu, do not survive that second disconnection.
+     */
+    private Consumer<SentinelCall> whenCurrent(Consumer<SentinelCall> query) {
+        return call -> {
+            if (access.state().wasPausedWithin(RESUMING_MS, access.rules(), access.nowMs())) {
+                vertx.setTimer(CATCH_UP_MS, _ -> query.accept(call));
+            } else {
+                query.accept(call);
+            }
+        };
+    }
 
     private void master(SentinelCall call) {
         ofMaster(call, master -> call.answer(new InstanceReplies(access).master(master)));

@@ -104,7 +104,7 @@ public final class SentinelServer {
                 new ConnectionFamily(context, access.config().show("availability-zone")).commands(),
                 new PubSubFamily(access).commands(),
                 List.of(SentinelCommand.of(new AclCommands(acl).command(), SentinelCall::client)),
-                new SentinelFamily(access).commands()));
+                new SentinelFamily(vertx, access).commands()));
     }
 
     public Acl acl() {

@@ -19,7 +19,7 @@ class InfoReaderTest {
     @Test
     void whatANodeHoldsIsReadFromFourSections() {
         assertEquals(
-                new DatasetSummary(ONE, TWO, 99, 500, 12, false, "", false),
+                new DatasetSummary(ONE, TWO, 99, 500, 12, false, "", false, null),
                 contents(
                         "# Persistence",
                         "loading:0",
@@ -41,8 +41,10 @@ class InfoReaderTest {
     @Test
     void aMasterThatStartedWithNothingSaysSo() {
         assertEquals(
-                new DatasetSummary(ONE, "", -2, 0, 0, true, "", true),
+                new DatasetSummary(ONE, "", -2, 0, 0, true, "", true, new DatasetSummary.Position(TWO, 70)),
                 contents(
+                        "empty_history_replid:" + TWO,
+                        "empty_history_offset:70",
                         "uptime_in_seconds:3",
                         "loading:0",
                         "rdb_last_load_keys_expired:0",

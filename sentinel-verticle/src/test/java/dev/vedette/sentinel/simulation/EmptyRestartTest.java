@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Event;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,9 +108,7 @@ class EmptyRestartTest {
                 refusing.priority = 0;
                 cluster.node(6380).priority = 0;
             }
-            case DISABLED ->
-                cluster.world.sentinels.forEach(sentinel -> sentinel.feed(at ->
-                        new Event.SetOptions(at, 1, Cluster.GROUP, List.of(new Event.Setting.FailoverEmptied(false)))));
+            case DISABLED -> cluster.world.sentinels.forEach(EmptyRestartTest::disableCheck);
             case MISSED_FLUSHALL -> {
                 refusing.lags = true;
                 master.flushAll();
@@ -139,8 +138,10 @@ class EmptyRestartTest {
         cluster.world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
     }
 
-    @Test
-    void aReplicaThatMissedFlushAllDoesNotUndoIt() {
+    /** The sentinel returns before or after the replica that has the FLUSHALL has synced again. */
+    @ParameterizedTest
+    @ValueSource(longs = {150, 5000, 120_000})
+    void aReplicaThatMissedFlushAllDoesNotUndoIt(long sentinelAwayMs) {
         Cluster cluster = Cluster.of(1, 1).start();
         SimNode master = cluster.node(6379);
         cluster.world.nodes.forEach(node -> node.refusesEmptyMaster = true);
@@ -149,7 +150,92 @@ class EmptyRestartTest {
         cluster.run(200).sentinel(1).crash();
         master.crash();
         master.restart(true);
-        cluster.run(150).sentinel(1).start(); // before the replica that has the FLUSHALL has synced again
+        cluster.run(sentinelAwayMs).sentinel(1).start();
         cluster.run(15_000).assertMaster(master);
+    }
+
+    /** Returns a group whose master has restarted empty and takes writes, while only one of its three sentinels runs. */
+    private static Cluster emptiedWithoutAMajority(Consumer<SimNode> setUp) {
+        Cluster cluster = Cluster.of(3, 2, 1, 5000);
+        cluster.world.nodes.forEach(setUp);
+        cluster.start();
+        cluster.sentinel(2).crash();
+        cluster.sentinel(3).crash();
+        SimNode master = cluster.node(6379);
+        master.quietMs = 1000;
+        master.crash();
+        master.restart(true);
+        return cluster;
+    }
+
+    private static void assertDataIsRestored(Cluster cluster, long data) {
+        cluster.sentinel(2).start();
+        cluster.sentinel(3).start();
+        cluster.run(40_000);
+        assertNotNull(cluster.node(6379).master, cluster.world::transcript);
+        cluster.world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void aRefusalOutlastsTheFirstMinuteAndARestartWithoutPermissions(boolean vedetteMaster, boolean vedetteReplicas) {
+        Cluster cluster = emptiedWithoutAMajority(node -> {
+            node.refusesEmptyMaster = true;
+            node.lacksPermissions = true;
+            node.vedette = node.master == null ? vedetteMaster : vedetteReplicas;
+        });
+        long data = cluster.node(6380).data;
+        List<SimNode> replicas = List.of(cluster.node(6380), cluster.node(6381));
+        cluster.run(90_000);
+        replicas.forEach(SimNode::crash);
+        cluster.run(20_000);
+        replicas.forEach(replica -> replica.restart(false));
+        assertDataIsRestored(cluster.run(20_000), data);
+    }
+
+    private static void asRedis(SimNode node) {
+        node.vedette = false;
+        node.syncDelayMs = 5000;
+    }
+
+    @Test
+    void oneSentinelKeepsRedisServersFromSyncingUntilTheOthersHaveRestarted() {
+        Cluster cluster = emptiedWithoutAMajority(EmptyRestartTest::asRedis);
+        long data = cluster.node(6380).data;
+        assertDataIsRestored(cluster.run(50_000), data);
+    }
+
+    @Test
+    void oneSentinelKeepsRedisServersFromSyncingForAsLongAsTheOthersArePaused() {
+        Cluster cluster = Cluster.of(3, 2);
+        cluster.world.nodes.forEach(EmptyRestartTest::asRedis);
+        List<SimSentinel> others = cluster.start().world.sentinels.subList(1, 3);
+        SimNode master = cluster.node(6379);
+        long data = master.data;
+        others.forEach(SimSentinel::pause);
+        master.crash();
+        master.restart(true);
+        cluster.run(300_000);
+        others.forEach(SimSentinel::resume);
+        cluster.run(40_000).world.nodes.forEach(node -> assertEquals(data, node.data, cluster.world::transcript));
+    }
+
+    @Test
+    void aSentinelThatTheOthersOutvoteLetsRedisServersSyncAfterAMinute() {
+        Cluster cluster = Cluster.of(3, 2);
+        cluster.world.nodes.forEach(EmptyRestartTest::asRedis);
+        cluster.start();
+        cluster.world.sentinels.subList(1, 3).forEach(EmptyRestartTest::disableCheck);
+        SimNode master = cluster.node(6379);
+        master.crash();
+        master.restart(true);
+        assertFalse(cluster.run(55_000).node(6380).linkUp, cluster.world::transcript);
+        assertTrue(cluster.run(20_000).node(6380).linkUp, cluster.world::transcript);
+        cluster.assertMaster(master);
+    }
+
+    private static void disableCheck(SimSentinel sentinel) {
+        sentinel.feed(
+                at -> new Event.SetOptions(at, 1, Cluster.GROUP, List.of(new Event.Setting.FailoverEmptied(false))));
     }
 }

@@ -151,6 +151,14 @@ final class Invariants {
         if (was == null || master == null) {
             return;
         }
+        if (replica.equals(was.node().address())) {
+            require(
+                    sentinel.id.equals(
+                            leaders.get(new Election(name, was.failover().epoch()))),
+                    sentinel,
+                    "it restored the master without being the leader");
+            return;
+        }
         // After a planned failover, the new master gets a redundant promotion command, which may end the failover.
         boolean planned = (was.failover().handover() == Failover.Handover.ASKED
                         || was.failover().handover() == Failover.Handover.PAUSED)

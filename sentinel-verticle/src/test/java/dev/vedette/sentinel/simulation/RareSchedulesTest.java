@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Schedules that few seeds reach. Each must keep the invariants, end with one master, and lose no write that Redis would keep. */
@@ -36,13 +37,9 @@ class RareSchedulesTest {
         SECOND_FAILOVER
     }
 
-    /** A successor that restarts in its former role leaves a cycle of replicas, for which the sentinels may need an operator. */
     static Stream<Arguments> faults() {
-        List<Fault> cycles = List.of(Fault.SUCCESSOR_RESTARTS, Fault.SUCCESSOR_RESTARTS_EMPTY);
         return Stream.of(Failover.values())
-                .flatMap(failover -> Stream.of(Fault.values())
-                        .filter(fault -> failover != Failover.HANDOVER || !cycles.contains(fault))
-                        .map(fault -> Arguments.of(failover, fault)));
+                .flatMap(failover -> Stream.of(Fault.values()).map(fault -> Arguments.of(failover, fault)));
     }
 
     @ParameterizedTest
@@ -106,6 +103,36 @@ class RareSchedulesTest {
     private static void restart(SimNode node, boolean empty) {
         node.crash();
         node.restart(empty);
+    }
+
+    /** The successor's file still names the old master, which now follows the successor. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aReplicationCycleEndsWithTheServerThatHasEveryWrite(boolean adopted, boolean successorLosesData) {
+        Cluster cluster = Cluster.of(3, 2, 1, 1000).start(3000);
+        SimNode old = cluster.node(6379);
+        SimNode successor = cluster.node(6380);
+        cluster.node(6381).lags = true;
+        successor.rewritesConfig = false;
+        cluster.run(500);
+        old.handOver(successor.address, 3000);
+        while (successor.master != null) {
+            cluster.run(10);
+        }
+        old.lags = true;
+        if (adopted) {
+            cluster.run(3000).assertMaster(successor);
+        }
+        BitSet lost = (BitSet) (successorLosesData ? old : successor).writes.clone();
+        restart(successor, successorLosesData);
+        assertEquals(old.address, successor.master);
+        assertEquals(successor.address, old.master);
+
+        cluster.run(5000);
+        assertTrue(cluster.world.nodes.stream().anyMatch(node -> node.master == null), cluster.world::transcript);
+        cluster.world.nodes.forEach(node -> node.lags = false);
+        lost.andNot(cluster.settle().writes);
+        assertTrue(lost.isEmpty(), cluster.world::transcript);
     }
 
     /** Returns a group whose first master has crashed and been replaced by the server at 6380, and whose third server is down. */

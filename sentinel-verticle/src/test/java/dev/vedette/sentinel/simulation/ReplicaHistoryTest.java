@@ -172,11 +172,20 @@ class ReplicaHistoryTest {
     @Test
     void aMasterThatRunsAsAReplicaIsNotReplacedByAnEmptyOne() {
         spare.crash();
-        master.slaveOf(replica.address, cluster.sentinel(1));
+        master.slaveOf(spare.address, cluster.sentinel(1));
         restart(replica, true);
         cluster.run(30_000).assertLogged("It runs as a replica");
         master.slaveOf(null, cluster.sentinel(1));
         cluster.run(3000).assertMaster(master);
+    }
+
+    @Test
+    void aMasterThatFollowsItsOwnEmptyReplicaIsRestored() {
+        spare.crash();
+        master.slaveOf(replica.address, cluster.sentinel(1));
+        restart(replica, true);
+        cluster.run(6000).assertMaster(master);
+        assertEquals(master.data, replica.data, cluster.world::transcript);
     }
 
     @Test

@@ -58,6 +58,12 @@ final class SimNode {
     /** Whether it refuses to follow a master that has lost its data. */
     boolean refusesEmptyMaster;
 
+    /** Whether masteruser lacks +info and +pubsub, so that it only suspects an emptied master, in that master's first minute. */
+    boolean lacksPermissions;
+
+    /** The repl-diskless-sync-delay of a master. */
+    long syncDelayMs;
+
     /** The time without writes after a master has become empty. */
     long quietMs = Long.MAX_VALUE / 2;
 
@@ -108,8 +114,11 @@ final class SimNode {
 
     private boolean loadedNothing;
     private boolean startedEmpty;
-    /** The replication ID of the emptied master that it refuses until a sentinel decides, or 0. */
+    /** The replication ID of the emptied master, or on that master of the replica, that it refuses until a sentinel decides, or 0. */
     private long refusedReplid;
+
+    private long acceptedReplid;
+    private DatasetSummary.@Nullable Position emptyHistory;
 
     private long failedMs = Long.MIN_VALUE;
     private long emptySinceMs;
@@ -198,11 +207,15 @@ final class SimNode {
         } else if (!contact || other == null || (other.master != null && !other.linkUp) || refuses(other)) {
             syncDoneMs = -1;
         } else if (syncDoneMs < 0) {
-            syncDoneMs = world.now() + (other.replid == replid ? 200 : world.random.nextLong(300, 1200));
+            syncDoneMs =
+                    world.now() + (other.replid == replid ? 200 : other.syncDelayMs + world.random.nextLong(300, 1200));
         } else if (world.now() >= syncDoneMs) {
             syncDoneMs = -1;
             linkUp = true;
             linkLife = other.lives;
+            if (vedette && data == 0 && offset > 0 && isEmptiedMaster(other)) {
+                emptyHistory = new DatasetSummary.Position(Long.toHexString(replid), offset);
+            }
             copy(other);
         }
     }
@@ -240,12 +253,19 @@ final class SimNode {
         if (wrongPassword || handover.isRunning()) {
             return true;
         }
-        boolean lacksWrites = other.replid != replid && (other.replid2 != replid || other.sharedOffset < offset);
-        if (refusesEmptyMaster && vedette && data != 0 && other.startedEmpty && other.isYoung() && lacksWrites) {
+        boolean begins = refusesEmptyMaster && data != 0 && isEmptiedMaster(other) && acceptedReplid != other.replid;
+        if (begins && vedette && !lacksPermissions) {
             refusedReplid = other.replid;
         }
-        return refusedReplid == other.replid
+        return (begins && lacksPermissions)
+                || refusedReplid == other.replid
+                || (other.startedEmpty && other.refusedReplid == replid)
                 || (refusesEmptyMaster && data != 0 && other.data == 0 && other.replid != replid);
+    }
+
+    private boolean isEmptiedMaster(SimNode other) {
+        boolean lacksWrites = other.replid != replid && (other.replid2 != replid || other.sharedOffset < offset);
+        return other.startedEmpty && other.isYoung() && lacksWrites;
     }
 
     private boolean isYoung() {
@@ -254,10 +274,27 @@ final class SimNode {
 
     /** Handles SLAVEOF replid ACCEPT. */
     void accept(String masterReplid) {
-        if (masterReplid.equals(Long.toHexString(refusedReplid))) {
-            world.say(name(), "accepts its emptied master");
+        long id = Long.parseUnsignedLong(masterReplid, 16);
+        if (refusedReplid != 0 && id == (master == null ? replid : refusedReplid)) {
+            world.say(name(), "accepts the emptied master");
+            acceptedReplid = id;
             refusedReplid = 0;
         }
+    }
+
+    /** Handles SLAVEOF replid REFUSE. */
+    void refuse(String peerReplid) {
+        long id = Long.parseUnsignedLong(peerReplid, 16);
+        boolean applies = master == null
+                ? startedEmpty && acceptedReplid != replid
+                : !linkUp && data != 0 && acceptedReplid != id;
+        if (refusesEmptyMaster && applies && id != replid) {
+            refusedReplid = id;
+        }
+    }
+
+    void disconnectReplicas() {
+        world.nodes.stream().filter(node -> address.equals(node.master)).forEach(SimNode::down);
     }
 
     private void copy(SimNode other) {
@@ -339,7 +376,8 @@ final class SimNode {
                 loading ? DatasetSummary.KEYS_UNKNOWN : data == 0 ? 0 : KEYS,
                 loadedNothing,
                 refusedReplid == 0 ? "" : Long.toHexString(refusedReplid),
-                isYoung());
+                isYoung(),
+                emptyHistory);
         return new Info(
                 runId,
                 role(),
@@ -476,6 +514,7 @@ final class SimNode {
         pausedUntilMs = 0;
         up = true;
         runId = newRunId();
+        boolean wasReplica = master != null;
         master = configuredMaster;
         if (empty) {
             replid = world.random.nextLong();
@@ -493,7 +532,9 @@ final class SimNode {
         loadedNothing = data == 0;
         startedEmpty = loadedNothing && master == null;
         lostData |= startedEmpty;
-        refusedReplid = 0;
+        refusedReplid = data != 0 && wasReplica && master != null ? refusedReplid : 0;
+        acceptedReplid = 0;
+        emptyHistory = null;
         youngUntilMs = world.now() + youngMs;
         saveFailed = false;
         lastSaveMs = world.now();

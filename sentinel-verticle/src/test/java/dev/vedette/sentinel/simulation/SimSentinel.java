@@ -328,6 +328,8 @@ final class SimSentinel {
             case Effect.SlaveOf e -> slaveOf(e);
             case Effect.DisconnectClients e -> atNode(e.link(), node -> node.disconnectClients(this));
             case Effect.AcceptMaster e -> atNode(e.link(), node -> node.accept(e.replid()));
+            case Effect.RefuseSync e -> atNode(e.link(), node -> node.refuse(e.replid()));
+            case Effect.DisconnectReplicas e -> atNode(e.link(), SimNode::disconnectReplicas);
             case Effect.RewriteConfig e -> atNode(e.link(), SimNode::rewriteConfig);
             case Effect.CatchUp e -> {} // the simulated nodes reject it, as Redis does
             case Effect.PauseWrites e ->

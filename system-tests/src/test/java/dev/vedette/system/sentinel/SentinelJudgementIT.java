@@ -12,6 +12,7 @@ import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,6 +127,19 @@ class SentinelJudgementIT {
         group.sentinels().forEach(Node::awaitServing);
     }
 
+    /** The only running sentinel cannot fail over, so it disconnects the replicas while Redis delays their sync. */
+    private void restartEmptyWithoutAMajority() throws IOException, InterruptedException {
+        List<Node> absent = group.sentinels().subList(1, 3);
+        for (Node sentinel : absent) {
+            sentinel.signal("STOP");
+        }
+        killAndStartEmpty();
+        group.first().awaitLog("Connection with replica");
+        for (Node sentinel : absent) {
+            sentinel.signal("CONT");
+        }
+    }
+
     // ------------------------------------------------------------------ tests
 
     /** Vedette's replicas refuse the master by default, even if it has taken a write. Redis's need it to delay their sync. */
@@ -140,7 +154,7 @@ class SentinelJudgementIT {
         if (maker == Maker.VEDETTE) {
             restartEmptyWithoutSentinels();
         } else {
-            killAndStartEmpty();
+            restartEmptyWithoutAMajority();
         }
         Node master = awaitNewMaster();
         assertEquals("OK", TestClient.text(master.port(), "CONFIG", "SET", "repl-diskless-sync-delay", "0"));
@@ -183,7 +197,7 @@ class SentinelJudgementIT {
 
     /** The new sentinel process has never seen the master with its data. */
     @ParameterizedTest
-    @CsvSource({"REDIS, +@all", "REDIS, +psync +replconf +ping"})
+    @CsvSource({"REDIS, +@all", "REDIS, +psync +replconf +ping", "VEDETTE, +psync +replconf +ping"})
     void aRestartedSentinelReplacesAnEmptiedMasterWhateverMasteruserMayRun(Maker replicaMaker, String permissions)
             throws Exception {
         String[] login = {"user copier on >secret " + permissions, "masteruser copier", "masterauth secret"};
@@ -205,10 +219,50 @@ class SentinelJudgementIT {
         killAndStartEmpty();
         (replicaMaker == Maker.REDIS ? master : replica).awaitLog("Full resync refused");
         sentinel.signal("KILL");
+        if (replicaMaker == Maker.VEDETTE) {
+            assertRefusalOutlastsARestart(replica, master);
+        }
         sentinel.start();
         sentinel.awaitServing();
         assertEquals(replica, awaitNewMaster());
         Eventually.equal("the restored key", "v", () -> TestClient.text(master.port(), "GET", "k"));
+    }
+
+    /** No sentinel runs, so the new process has only its file as a reason to refuse. */
+    private static void assertRefusalOutlastsARestart(Node replica, Node master) throws IOException {
+        Eventually.equal("the refusal is stored", true, () -> Files.exists(replica.file("dump.rdb.refusal")));
+        assertEquals("OK", TestClient.text(replica.port(), "SAVE"));
+        replica.signal("KILL");
+        replica.start("--replicaof", "127.0.0.1", Integer.toString(master.port()));
+        replica.awaitServing();
+        replica.awaitInfo("replication", "master_refused_replid", master.info("replication", "master_replid"));
+    }
+
+    /** The query waits in the socket of the paused sentinel, like that of a client which the former master has disconnected. */
+    private void assertAPausedSentinelNamesTheSuccessor() throws IOException {
+        Node leader = group.sentinels().getFirst();
+        Node paused = group.sentinels().getLast();
+        String[] query = {"SENTINEL", "GET-MASTER-ADDR-BY-NAME", MASTER};
+        try (Socket socket = new Socket(paused.host(), paused.port());
+                TestClient client = new TestClient(socket)) {
+            assertEquals("OK", client.text("SENTINEL", "DEBUG", "tilt-trigger", "1000"));
+            paused.signal("STOP");
+            client.send(query);
+            Eventually.equal(
+                    "the failover", "OK", () -> TestClient.text(leader.port(), "SENTINEL", "FAILOVER", MASTER));
+            leader.awaitLog("+failover-end master");
+            if (socket.getInputStream().available() > 0) { // the query has overtaken the signal
+                client.read();
+                client.send(query);
+            }
+            long pausedNanos = System.nanoTime();
+            Eventually.equal(
+                    "a pause beyond tilt-trigger", true, () -> System.nanoTime() - pausedNanos > 1_100_000_000L);
+            paused.signal("CONT");
+            assertEquals(
+                    Integer.toString(masterAt(leader)),
+                    client.read().elements().getLast().text());
+        }
     }
 
     @Test
@@ -219,6 +273,7 @@ class SentinelJudgementIT {
             client.text("FLUSHALL");
             assertEquals("2", client.text("WAIT", "2", "20000"));
         }
+        String flushedReplid = group.first().info("replication", "master_replid");
         killAndStartEmpty();
         for (Node sentinel : group.sentinels()) {
             sentinel.awaitLog("+reboot master " + MASTER);
@@ -234,6 +289,10 @@ class SentinelJudgementIT {
                             .get("flags"));
             assertEquals(-1, sentinel.log().indexOf("+lost-data"));
         }
+        for (Node replica : group.servers().subList(1, 3)) {
+            replica.awaitInfo("server", "empty_history_replid", flushedReplid);
+        }
+        assertAPausedSentinelNamesTheSuccessor();
     }
 
     @Test

@@ -160,13 +160,23 @@ public sealed interface ToStore {
     record CountKeys() implements ToStore {}
 
     /**
-     * Request: the master has restarted without its data. Reply: a {@link Long}, the number of keys that a full sync must not replace, or 0
-     * if the sync may start.
-     *
-     * @param replid the master's replication ID, or empty if the finding is too weak to justify a failover
-     * @param recent true if the restart was less than a minute ago
+     * Request: the master with this replication ID offers a full sync, and may have restarted without its data. Reply: a {@link Long}, the
+     * number of keys that the sync must not replace, or 0 if it may start.
      */
-    record MasterLostData(long term, String replid, boolean recent) implements ToStore {}
+    record MasterLostData(long term, String replid, Evidence evidence) implements ToStore {
+
+        /** The evidence that the master has restarted empty less than a minute ago. */
+        public enum Evidence {
+            /** Only a refusal that has already begun applies. */
+            NONE,
+            /** Its offsets have restarted, which is too little to justify a failover. */
+            SUSPECTED,
+            CERTAIN
+        }
+    }
+
+    /** This master has restarted empty, and a Redis or Valkey replica has no keys at this offset of its replication history. */
+    record EmptyCopyFound(String replid, long offset) implements ToStore {}
 
     /** This master has restarted empty, and a Redis or Valkey replica with this replication ID has data that sentinels can promote. */
     record LastCopyFound(String replid) implements ToStore {}

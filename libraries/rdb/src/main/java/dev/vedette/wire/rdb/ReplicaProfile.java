@@ -28,6 +28,9 @@ public record ReplicaProfile(
     /** The REPLCONF capa value for replying to REPLCONF CONFIRM, and not counting it as part of the stream. */
     public static final String CONFIRM_CAPABILITY = "vedette-confirm";
 
+    /** Ends the +FULLRESYNC line to a Vedette replica in the first minute after an empty start. Unlike INFO, it needs no permission. */
+    public static final String STARTED_EMPTY = "started-empty";
+
     /** The REPLCONF option, with the value 1, of a client that follows the stream but must not count as a copy of the data. */
     public static final String READER_OPTION = "vedette-reader";
 

@@ -185,6 +185,10 @@ public final class ReplicationCommands {
             acceptMaster(call);
             return;
         }
+        if (call.args().is(2, "refuse")) {
+            refuseSync(call);
+            return;
+        }
         long port = call.integerArg(2, 0, 65535, "ERR Invalid master port");
         if (call.failed()) {
             return;
@@ -363,6 +367,15 @@ public final class ReplicationCommands {
             outbox.tell(new ToReplication.AskMasterNow(dataset.replication.term()));
         }
         call.out().ok();
+    }
+
+    /** REPLICAOF replid REFUSE: refuses the full sync with that server, because the master of the two has restarted empty. */
+    private void refuseSync(Call call) {
+        if (roles.emptyMaster.refuse(call.args().text(1))) {
+            call.out().ok();
+        } else {
+            call.fail("ERR This server cannot refuse a full sync with that replication ID");
+        }
     }
 
     private void sync(Call call, boolean bare, String replid, long offset) {

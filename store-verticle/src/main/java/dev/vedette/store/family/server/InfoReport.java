@@ -209,6 +209,10 @@ public final class InfoReport {
         listeners(config);
         field("warm_up", facts.warmUp().get());
         field("started_empty", dataset.replication.startedEmpty());
+        if (!dataset.replication.emptyHistoryReplid().isEmpty()) {
+            field("empty_history_replid", dataset.replication.emptyHistoryReplid());
+            field("empty_history_offset", dataset.replication.emptyHistoryOffset());
+        }
         long shutdownMillis = shutdown.millisecondsLeft();
         if (shutdownMillis >= 0) {
             field("shutdown_in_milliseconds", shutdownMillis);

@@ -113,6 +113,7 @@ public final class ReplicationReports {
             }
             case ToStore.LostWrites lost -> state.lost(lost);
             case ToStore.LastCopyFound(String replid) -> roles.emptyMaster.lastCopyFound(replid);
+            case ToStore.EmptyCopyFound(String replid, long offset) -> state.recordEmptyHistory(replid, offset);
             case ToStore.Tail tail -> answerTail(tail);
             case ToStore.KeepData request -> throw notAReport(request);
             case ToStore.MayKeepWrites request -> throw notAReport(request);

@@ -143,6 +143,7 @@ public final class Roles {
         MasterAddress master = instance.config.master();
         if (master != null) {
             turnTo(master.host(), master.port());
+            emptyMaster.resumeRefusal();
             onRole.accept(true);
             outbox.tell(
                     connect
@@ -249,6 +250,7 @@ public final class Roles {
         outbox.sendPersistedChanges();
         replication().lead(instance.clock.nowMillis());
         formerMaster.promoted();
+        emptyMaster.settled();
         dataset.gate.newEpoch();
         dataset.changes.setReplica(false);
         instance.config.setMaster(null);
@@ -325,7 +327,7 @@ public final class Roles {
         }
         state.linkReported(report, instance.clock.nowMillis());
         if (isUp) {
-            emptyMaster.linked();
+            emptyMaster.settled();
         }
         if (wasUp != isUp) {
             feed.linked(isUp);

@@ -38,6 +38,8 @@ public final class ReplicationState {
     private boolean emptied;
     private boolean startedEmpty;
     private String refusedReplid = "";
+    private String emptyHistoryReplid = "";
+    private long emptyHistoryOffset;
     private boolean streamBypassed;
     private @Nullable String masterHost;
     private int masterPort;
@@ -197,6 +199,23 @@ public final class ReplicationState {
     /** Returns the replication ID of the server with which this one refuses a full sync after the master's empty restart, or an empty string. */
     public String refusedReplid() {
         return refusedReplid;
+    }
+
+    /** Records that a replication history had no keys at this offset. Sentinels then promote no replica that has missed their deletion. */
+    public void recordEmptyHistory(String historyReplid, long offset) {
+        if (!historyReplid.equals(emptyHistoryReplid) || offset > emptyHistoryOffset) {
+            emptyHistoryReplid = historyReplid;
+            emptyHistoryOffset = offset;
+        }
+    }
+
+    /** Returns the replication ID from {@link #recordEmptyHistory}, or an empty string. */
+    public String emptyHistoryReplid() {
+        return emptyHistoryReplid;
+    }
+
+    public long emptyHistoryOffset() {
+        return emptyHistoryOffset;
     }
 
     // ------------------------------------------------------------------ role

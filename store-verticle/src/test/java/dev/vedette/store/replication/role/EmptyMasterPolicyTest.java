@@ -5,24 +5,35 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.bus.local.ToStore.MasterLostData.Evidence;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.syntax.RandomId;
+import dev.vedette.testkit.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EmptyMasterPolicyTest {
 
-    private static final String REPLID = "e".repeat(40);
+    private static final String REPLID = "eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee";
     private static final String AS_SENTINEL = "CLIENT SETNAME sentinel-0123abcd-cmd";
     private static final String FOLLOW = "REPLICAOF 10.0.0.1 6379";
 
-    private final MemoryServer server = new MemoryServer();
-    private final ReplicationState state = server.store.dataset.replication;
+    // A test may end while the refusal is still being written, so the directory is left in the build's output.
+    private final Path directory =
+            Path.of("target", "refusals", RandomId.next()).toAbsolutePath();
+    private final Path file = directory.resolve("dump.rdb.refusal");
+    private MemoryServer server = new MemoryServer(directory, System.getLogger("test"));
+    private ReplicationState state = server.store.dataset.replication;
 
     private MemoryClient client(String... commands) {
         MemoryClient client = server.client();
@@ -37,7 +48,7 @@ class EmptyMasterPolicyTest {
     }
 
     private AtomicLong judge() {
-        return judge(true);
+        return judge(Evidence.CERTAIN);
     }
 
     private void hello(int sentinel) {
@@ -45,9 +56,9 @@ class EmptyMasterPolicyTest {
                 .close();
     }
 
-    private AtomicLong judge(boolean recent) {
+    private AtomicLong judge(Evidence evidence) {
         AtomicLong keys = new AtomicLong(-1);
-        server.store.roles.emptyMaster.judge(new ToStore.MasterLostData(state.term(), REPLID, recent), keys::set);
+        server.store.roles.emptyMaster.judge(new ToStore.MasterLostData(state.term(), REPLID, evidence), keys::set);
         return keys;
     }
 
@@ -110,11 +121,92 @@ class EmptyMasterPolicyTest {
             IntStream.rangeClosed(1, 3).forEach(this::hello);
         }
         client(FOLLOW, "REPLICAOF " + "f".repeat(40) + " ACCEPT");
-        assertEquals(1, judge(false).get());
+        assertEquals(1, judge(Evidence.NONE).get());
         assertEquals(REPLID, state.refusedReplid());
 
         client("REPLICAOF " + REPLID + " ACCEPT");
-        assertEquals(0, judge(false).get());
+        assertEquals(0, judge(Evidence.NONE).get());
+    }
+
+    private void monitoredReplica(String... commands) {
+        client(commands);
+        client(AS_SENTINEL, FOLLOW);
+        hello(1);
+        server.advance(EmptyMasterPolicy.RECONNECT_MILLIS);
+    }
+
+    /** Starts another server in the same directory, which no sentinel monitors. */
+    private void restartAfter(long awayMillis) {
+        server = new MemoryServer(directory, System.getLogger("test"), "replicaof 10.0.0.1 6379");
+        state = server.store.dataset.replication;
+        client("SET k v");
+        server.advance(EmptyMasterPolicy.RECONNECT_MILLIS + awayMillis);
+        server.store.roles.begin(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void aRefusalOutlastsARestartUnlessTheReplicaWasAwayForLong(long lateMillis, long keys) {
+        monitoredReplica("SET k v");
+        assertEquals(1, judge().get());
+        Eventually.equal("the file exists", true, () -> Files.exists(file));
+
+        restartAfter(RefusalFile.VALID_MILLIS + lateMillis);
+        assertEquals(keys == 0 ? "" : REPLID, state.refusedReplid());
+        assertEquals(keys, judge(Evidence.NONE).get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REPLICAOF NO ONE", "REPLICAOF " + REPLID + " ACCEPT", ""})
+    void theFileIsDeletedWhenTheRefusalEnds(String command) {
+        monitoredReplica("SET k v");
+        judge();
+        Eventually.equal("the file exists", true, () -> Files.exists(file));
+        if (command.isEmpty()) {
+            link(ToStore.LinkState.CONNECTED);
+        } else {
+            client(command);
+        }
+        Eventually.equal("the file exists", false, () -> Files.exists(file));
+    }
+
+    @Test
+    void aDamagedFileDoesNotStopTheServer() throws IOException {
+        Files.write(file, new byte[] {-1, 0, '\n'});
+        restartAfter(0);
+        assertEquals(0, judge(Evidence.NONE).get());
+    }
+
+    @Test
+    void aSentinelTurnsASuspicionIntoARefusalWithoutTimeLimit() {
+        monitoredReplica("SET k v");
+        assertEquals(1, judge(Evidence.SUSPECTED).get());
+        client("REPLICAOF nonsense REFUSE");
+        assertEquals("", state.refusedReplid());
+
+        client("REPLICAOF " + REPLID + " REFUSE");
+        assertEquals(1, judge(Evidence.SUSPECTED).get());
+        assertEquals(1, judge(Evidence.NONE).get());
+        assertEquals(REPLID, state.refusedReplid());
+    }
+
+    @Test
+    void anAcceptedMasterIsNotRefusedAgainInItsFirstMinute() {
+        monitoredReplica("SET k v");
+        judge();
+        client("REPLICAOF " + REPLID + " ACCEPT", "REPLICAOF " + REPLID + " REFUSE");
+        assertEquals("", state.refusedReplid());
+        assertEquals(0, judge().get());
+    }
+
+    @Test
+    void aReplicaWithoutKeysReportsWhereItsHistoryWasEmpty() {
+        monitoredReplica("SET k v", "FLUSHALL");
+        judge(Evidence.NONE);
+        assertEquals("", state.emptyHistoryReplid());
+        assertEquals(0, judge().get());
+        assertEquals(state.replid(), state.emptyHistoryReplid());
+        assertEquals(server.store.dataset.changes.offset(), state.emptyHistoryOffset());
     }
 
     @Test
@@ -127,7 +219,7 @@ class EmptyMasterPolicyTest {
         assertTrue(policy.withholdsSync(REPLID));
         assertFalse(policy.withholdsSync("f".repeat(40)));
 
-        client("REPLICAOF " + state.replid() + " ACCEPT");
+        client("REPLICAOF " + state.replid() + " ACCEPT", "REPLICAOF " + REPLID + " REFUSE");
         assertFalse(policy.withholdsSync(REPLID));
     }
 
@@ -136,7 +228,7 @@ class EmptyMasterPolicyTest {
         client("SET k v", AS_SENTINEL, FOLLOW);
         hello(1);
         server.advance(10_000);
-        assertEquals(0, judge(false).get());
+        assertEquals(0, judge(Evidence.NONE).get());
     }
 
     @ParameterizedTest
