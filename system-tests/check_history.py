@@ -133,7 +133,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--first-round", type=int, default=1, help="a round's number selects its shard and the variant of its fault")
     parser.add_argument("--rate", type=float, default=200, help="operations per second of all clients; default: %(default)s")
     parser.add_argument("--pause", type=float, default=60, metavar="SECONDS", help="length of a process pause; default: %(default)s")
-    parser.add_argument("--down-after", type=int, metavar="MS", help=f"failure detection time; default: {DOWN_AFTER_MS}, and for nodes their own")
+    parser.add_argument("--down-after", type=int, metavar="MS",
+                        help=f"failure detection time; default: {DOWN_AFTER_MS}, and for nodes their own")
     parser.add_argument("--seconds", type=float, default=0, help="the minimum length of a round; by default it ends with the recovery")
     parser.add_argument("--fsync-delay", type=int, default=0, choices=range(1000), metavar="MS",
                         help="use appendfsync always, and delay every fsync; needs cc")
