@@ -41,6 +41,10 @@ class BrowserIT {
     private final Vertx vertx = Vertx.vertx();
     private final SimulatedCluster cluster = new SimulatedCluster();
     private volatile String extraInfo = "";
+    private String deployment = "";
+
+    @TempDir
+    Path directory = Path.of("");
 
     @BeforeAll
     static void startBrowser() {
@@ -54,17 +58,26 @@ class BrowserIT {
 
     @BeforeEach
     void open() {
-        ConsoleVerticle console = new ConsoleVerticle(new ConsoleOptions().withPort(0), System.getLogger("console"));
-        vertx.deployVerticle(console).await();
+
         vertx.setPeriodic(1, 500, fired -> {
             cluster.second();
             report();
         });
         SimulatedSentinels.serve(vertx, () -> cluster.reports(0));
-        browser.open("http://127.0.0.1:" + console.port() + "/");
+        startConsole();
         browser.awaitText("#counts", "3 replicas, 3 sentinels");
         browser.awaitText("#health", "Healthy");
         browser.script("window.neverReloaded = true");
+    }
+
+    private void startConsole() {
+        ConsoleVerticle console = new ConsoleVerticle(
+                new ConsoleOptions()
+                        .withPort(0)
+                        .withHistoryFile(directory.resolve("failovers.json").toString()),
+                System.getLogger("console"));
+        deployment = vertx.deployVerticle(console).await();
+        browser.open("http://127.0.0.1:" + console.port() + "/");
     }
 
     @AfterEach
@@ -161,6 +174,25 @@ class BrowserIT {
         });
         assertEquals(true, browser.script("return window.neverReloaded"));
         browser.noComplaints();
+    }
+
+    @Test
+    void aRestartKeepsAnAlertAndMarksItsGap() {
+        List<SimulatedCluster.Step> failover = cluster.failover();
+        failover.forEach(this::play);
+        browser.awaitText("#failover .new", real("127.0.0.1:6380"));
+        browser.awaitText("#history [data-code=node-silent]", "ongoing");
+
+        vertx.undeploy(deployment).await();
+        play(new SimulatedCluster.Step(0, () -> cluster.promote(6381), List.of()));
+        startConsole();
+
+        browser.awaitText("#failover-master", "The master is now " + real("127.0.0.1:6381"));
+        browser.awaitText("#failover-gap", "The console was not running from");
+        browser.awaitText("#headline [data-code=node-silent]", real("127.0.0.1:6379"));
+        assertEquals(List.of(), browser.all("#headline [data-code=failover]"));
+        browser.go("activity");
+        browser.awaitText("#history [data-code=node-silent]", "ongoing");
     }
 
     @Test

@@ -138,6 +138,13 @@ final class SimulatedCluster {
         server.linkUp = true;
     }
 
+    /** Completes a planned failover, without its events. */
+    void promote(int port) {
+        servers.values().stream().filter(server -> server.master == 0).forEach(server -> server.master = port);
+        follow(port, 0);
+        guards.values().forEach(guard -> guard.master = port);
+    }
+
     void break_(int port) {
         server(port).linkUp = false;
     }
