@@ -1,19 +1,19 @@
 package dev.vedette.launcher;
 
+import dev.vedette.client.Login;
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleTls;
 import dev.vedette.console.ConsoleVerticle;
 import dev.vedette.console.Logins;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.HostNode;
-import dev.vedette.console.settings.TrustedHosts;
-import dev.vedette.file.FileErrors;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.membership.HazelcastFile;
 import dev.vedette.membership.HazelcastMember;
 import dev.vedette.membership.MemberKeyFile;
 import dev.vedette.membership.MemberKeys;
 import dev.vedette.membership.Membership;
+import dev.vedette.net.ToolVariables;
 import dev.vedette.process.MemoryWatch;
 import dev.vedette.process.NotifySocket;
 import dev.vedette.process.ProcessVertx;
@@ -21,7 +21,11 @@ import dev.vedette.process.Signals;
 import dev.vedette.process.log.ProcessLog;
 import dev.vedette.process.log.ServerLog;
 import dev.vedette.syntax.BytePath;
-import dev.vedette.syntax.SecretFile;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.DeploymentOptions;
+import dev.vedette.tools.connection.Environment;
+import dev.vedette.wire.tls.TlsSettings;
 import dev.vedette.wire.tls.TrustedCas;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -30,15 +34,20 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -54,6 +63,8 @@ import picocli.CommandLine.Spec;
         versionProvider = VedetteMain.Versions.class,
         sortOptions = false,
         abbreviateSynopsis = true,
+        modelTransformer = ConsoleMain.OwnOptions.class,
+        optionListHeading = "Nodes to poll:%n",
         description = {
             "Serves a live web view of servers and sentinels until Ctrl-C.",
             "",
@@ -110,76 +121,18 @@ public final class ConsoleMain implements Callable<Integer> {
         boolean readOnly;
     }
 
-    static final class NodeFlags {
-        @Option(
-                names = "--sentinel",
-                paramLabel = "HOST:PORT",
-                description = "Sentinel from which to discover masters, replicas and other sentinels. Repeatable.")
-        List<String> sentinels = List.of();
-
-        @Option(
-                names = "--node",
-                paramLabel = "HOST:PORT",
-                description = "Server or sentinel to poll. Repeatable. Default without --sentinel or --cluster-config: "
-                        + DEFAULT_NODE)
-        List<String> addresses = List.of();
-
-        @Option(names = "--user", paramLabel = "USER", description = "ACL user for all nodes.")
-        String user = "";
-
-        @Option(
-                names = "--password",
-                paramLabel = "PASSWORD",
-                arity = "0..1",
-                interactive = true,
-                description =
-                        "Password for all nodes; prompts if no value is given. Default: the environment variable REDISCLI_AUTH, which ps does not show.")
-        @Nullable
-        String password;
-
-        @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is that password.")
-        @Nullable
-        Path passwordFile;
-
-        @Option(
-                names = "--logins",
-                paramLabel = "FILE",
-                description =
-                        "Credentials per node, instead of --user and --password. Each line is 'TARGET [USER] PASSWORD', where TARGET is servers, sentinels or HOST:PORT.")
-        @Nullable
-        Path logins;
-
-        @Option(
-                names = "--trusted-host",
-                paramLabel = "HOST",
-                description =
-                        "Also send the credentials to servers and sentinels that are discovered on this host, *.DOMAIN or network, such as 10.0.0.0/24. Repeatable.")
-        List<String> trustedHosts = List.of();
-
-        @Option(names = "--tls", description = "Connect to servers and sentinels over TLS.")
-        boolean tls;
-
-        @Option(
-                names = "--cacert",
-                paramLabel = "FILE",
-                description =
-                        "CA certificates (PEM) for verifying nodes. Default: the system's, with a check of the host name")
-        @Nullable
-        Path ca;
-
-        @Option(
-                names = "--cert",
-                paramLabel = "FILE",
-                description = "Client certificate (PEM) for nodes that require one. Needs --key.")
-        @Nullable
-        Path certificate;
-
-        @Option(
-                names = "--key",
-                paramLabel = "FILE",
-                description = "Private key (PEM) for --cert. Its password, if any, is in VEDETTE_KEY_PASS.")
-        @Nullable
-        Path key;
+    /** The console shows every master, has its own time limits, and prompts for a {@code --password} without a value. */
+    static final class OwnOptions implements CommandLine.IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec console) {
+            OptionSpec password = console.findOption("--password");
+            Stream.of("--timeout", "--master-name", "--password")
+                    .map(console::findOption)
+                    .toList()
+                    .forEach(console::remove);
+            return console.addOption(
+                    password.toBuilder().arity("0..1").interactive(true).build());
+        }
     }
 
     static final class ClusterFlags {
@@ -253,8 +206,15 @@ public final class ConsoleMain implements Callable<Integer> {
     @ArgGroup(validate = false, heading = "%nWeb server:%n")
     WebFlags web = new WebFlags();
 
-    @ArgGroup(validate = false, heading = "%nNodes to poll:%n")
-    NodeFlags nodes = new NodeFlags();
+    @Mixin
+    DeploymentOptions nodes = new DeploymentOptions();
+
+    @Option(
+            names = "--logins",
+            paramLabel = "FILE",
+            description =
+                    "Credentials per node, instead of --user and --password. Each line is 'TARGET [USER] PASSWORD', where TARGET is servers, sentinels or HOST:PORT.")
+    private @Nullable Path logins;
 
     @ArgGroup(validate = false, heading = "%nHazelcast cluster:%n")
     ClusterFlags cluster = new ClusterFlags();
@@ -276,6 +236,9 @@ public final class ConsoleMain implements Callable<Integer> {
 
     private final ServerLog log = new ServerLog("console");
 
+    /** The passwords of encrypted keys, by the names of their environment variables. */
+    final Map<String, String> keyPasswords = new HashMap<>(System.getenv());
+
     ConsoleMain() {}
 
     /** Runs the console until SIGTERM or SIGINT. */
@@ -285,7 +248,7 @@ public final class ConsoleMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        ConsoleOptions options = options();
+        ConsoleOptions options = options(Environment.ofProcess());
         if (access.setsUser()) {
             return setUser(options);
         }
@@ -337,9 +300,15 @@ public final class ConsoleMain implements Callable<Integer> {
         deploy(joined.join().vertx(), options, encryption);
     }
 
-    /** Returns the console of the parsed flags, for {@code vedette node}. */
-    ConsoleVerticle verticle(HostNode node, ServerLog ownLog) {
-        return new ConsoleVerticle(options(), encryption(), web.tlsReloadSeconds, nodes.trustedHosts, node, ownLog);
+    /** Returns the console of the parsed flags for {@code vedette node}, which supplies the defaults. */
+    ConsoleVerticle verticle(Environment defaults, HostNode node, ServerLog ownLog) {
+        return verticle(options(defaults), encryption(), node, ownLog);
+    }
+
+    private ConsoleVerticle verticle(
+            ConsoleOptions options, ConsoleTls tls, @Nullable HostNode node, ServerLog ownLog) {
+        return new ConsoleVerticle(
+                options, tls, web.tlsReloadSeconds, nodes.trustedHosts(), keyPasswords, node, ownLog);
     }
 
     private int setUser(ConsoleOptions options) {
@@ -366,67 +335,87 @@ public final class ConsoleMain implements Callable<Integer> {
         }
     }
 
-    private ConsoleOptions options() {
+    private ConsoleOptions options(Environment environment) {
         try {
+            nodes.resolve(environment, List.of());
             ConsoleOptions options = new ConsoleOptions()
                     .withHost(web.host)
                     .withPort(web.port)
                     .withReadOnly(web.readOnly)
                     .withAllowedHosts(web.allowedHosts)
                     .withNodes(
-                            nodes.addresses.isEmpty() && nodes.sentinels.isEmpty() && cluster.config == null
+                            !nodes.isGiven() && cluster.config == null
                                     ? List.of(DEFAULT_NODE)
-                                    : nodes.addresses)
-                    .withSentinels(nodes.sentinels)
+                                    : withPort(nodes.nodeAddresses(), DeploymentOptions.DEFAULT_PORT))
+                    .withSentinels(withPort(nodes.sentinelAddresses(), DeploymentOptions.DEFAULT_SENTINEL_PORT))
                     .withHistoryFile(
                             files.history.isEmpty()
                                     ? ""
                                     : files.directory.resolve(files.history).toString())
                     .withAccess(access.options(sso.options()))
                     .withWebhooks(outbound.webhooks)
-                    .withOutboundCaFiles(outbound.caFiles)
-                    .withNodeLogin(nodes.user, nodePassword());
-            nodes.trustedHosts.forEach(TrustedHosts::check);
+                    .withOutboundCaFiles(outbound.caFiles);
             for (Path file : outbound.caFiles) {
                 TrustedCas.read(file);
             }
-            return nodes.logins == null ? options : options.withLogins(Logins.read(nodes.logins));
-        } catch (IllegalArgumentException | IOException e) {
+            options = withLogin(options);
+            return logins == null ? options : options.withLogins(Logins.read(logins));
+        } catch (IllegalArgumentException | IOException | ToolException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }
     }
 
-    private String nodePassword() {
-        if (nodes.password != null) {
-            return nodes.password;
-        } else if (nodes.passwordFile == null) {
-            return System.getenv().getOrDefault("REDISCLI_AUTH", "");
+    private static List<String> withPort(List<String> addresses, int port) {
+        return addresses.stream()
+                .map(address -> address.matches("\\[.*]|[^:]+") ? address + ":" + port : address)
+                .toList();
+    }
+
+    private ConsoleOptions withLogin(ConsoleOptions options) throws ToolException {
+        Login given = nodes.access.serverLogin();
+        Logins.Login servers = ofConsole(given);
+        Path file = nodes.access.passwordFile();
+        if (file != null && servers.password().isEmpty()) {
+            throw usageError("--password-file " + file + " has no password on its first line");
         }
-        try {
-            String password = SecretFile.password(nodes.passwordFile);
-            if (password.isEmpty()) {
-                throw usageError("--password-file " + nodes.passwordFile + " has no password on its first line");
-            }
-            return password;
-        } catch (IOException e) {
-            throw usageError("cannot use --password-file: " + FileErrors.describe(e));
-        }
+        Logins.Login sentinels =
+                nodes.ownSentinelLogin().equals(Login.NONE) ? servers : ofConsole(nodes.sentinelLogin(given));
+        return options.withNodeLogin(ByteText.decode(servers.user()), ByteText.decode(servers.password()))
+                .withLogins(new Logins(servers, sentinels, Map.of()));
+    }
+
+    static Logins.Login ofConsole(Login login) {
+        return new Logins.Login(
+                Objects.requireNonNullElse(login.user(), ""), Objects.requireNonNullElse(login.password(), ""));
     }
 
     private ConsoleTls encryption() {
         ConsoleTls.Identity own = identity("--https-cert", web.certificate, "--https-key", web.key);
-        ConsoleTls.Identity shown = identity("--cert", nodes.certificate, "--key", nodes.key);
         if (web.tlsReloadSeconds < 0) {
             throw usageError("--tls-auto-reload-interval must not be negative");
         }
-        if (!nodes.tls && (nodes.ca != null || shown != null)) {
-            throw usageError("--cacert, --cert and --key need --tls");
-        }
-        if (!nodes.tls) {
+        if (!nodes.access.usesTls()) {
             return new ConsoleTls(own, null);
         }
-        Path ca = nodes.ca != null ? readable(nodes.ca) : TrustedCas.replacementForJavaTrustStore();
-        return new ConsoleTls(own, new ConsoleTls.Nodes(ca, shown));
+        Path ca = nodes.access.caFile();
+        return new ConsoleTls(
+                own,
+                new ConsoleTls.Nodes(
+                        ca != null ? readable(ca) : TrustedCas.replacementForJavaTrustStore(), clientIdentity()));
+    }
+
+    private ConsoleTls.@Nullable Identity clientIdentity() {
+        try {
+            TlsSettings.Identity client = nodes.access.identity();
+            if (client == null) {
+                return null;
+            } else if (client.password() != null) {
+                keyPasswords.put(ToolVariables.KEY_PASSWORD, ByteText.decode(client.password()));
+            }
+            return identity("--cert", client.certificate(), "--key", client.key());
+        } catch (ToolException e) {
+            throw usageError(String.valueOf(e.getMessage()));
+        }
     }
 
     private ConsoleTls.@Nullable Identity identity(
@@ -456,8 +445,7 @@ public final class ConsoleMain implements Callable<Integer> {
 
     private Future<?> deploy(Vertx vertx, ConsoleOptions options, ConsoleTls encryption) {
         NotifySocket supervisor = NotifySocket.of("auto", System.getenv(), log);
-        return vertx.deployVerticle(
-                        new ConsoleVerticle(options, encryption, web.tlsReloadSeconds, nodes.trustedHosts, null, log))
+        return vertx.deployVerticle(verticle(options, encryption, null, log))
                 .onSuccess(serving -> supervisor.ready())
                 .onFailure(failure -> {
                     log.log(Level.WARNING, String.valueOf(failure.getMessage()));

@@ -10,24 +10,22 @@ import dev.vedette.process.MemoryWatch;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.log.ProcessLog;
 import dev.vedette.process.log.ServerLog;
-import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.server.MonitoringPort;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.TerminalText;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
+import dev.vedette.tools.connection.DeploymentOptions;
 import dev.vedette.wire.tls.CertificateWatch;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vedette forward}: runs a {@link Forwarder} until SIGTERM or SIGINT. */
@@ -37,11 +35,11 @@ import picocli.CommandLine.Option;
         versionProvider = VedetteMain.Versions.class,
         sortOptions = false,
         abbreviateSynopsis = true,
-        modelTransformer = ForwardCommand.WithoutTimeout.class,
+        modelTransformer = DeploymentOptions.WithoutTimeout.class,
         header = "Gives an application one address for the current master.",
         description = {
             "",
-            "Run it beside the application. It follows Vedette's or Redis's sentinels, and forwards each connection's bytes to their master.",
+            "Run it beside the application. It follows Vedette's or Redis's sentinels, and forwards each connection's bytes to their master. List all sentinels, so that a start does not depend on one host.",
             "",
             "The password and the TLS flags apply to its own queries, and their files are reread. Clients log in to the master themselves.",
             ""
@@ -52,20 +50,6 @@ final class ForwardCommand implements Callable<Integer> {
 
     /** A client needs two. The rest is left to the JVM. */
     private static final int DESCRIPTORS_PER_CLIENT = 3;
-
-    @Option(
-            names = "--sentinel",
-            required = true,
-            split = ",",
-            paramLabel = "HOST[:PORT]",
-            description = "The sentinels. Repeatable. List all, so that a start does not depend on one host.")
-    private List<String> sentinels = List.of();
-
-    @Option(
-            names = "--master-name",
-            paramLabel = "NAME",
-            description = "The name under which they monitor the master. Default: ${DEFAULT-VALUE}")
-    private String masterName = "mymaster";
 
     @Option(names = "--bind", paramLabel = "ADDRESS", description = "Address to listen on. Default: ${DEFAULT-VALUE}")
     private String host = "127.0.0.1";
@@ -101,20 +85,12 @@ final class ForwardCommand implements Callable<Integer> {
     private int metricsPort;
 
     @Mixin
-    private MemberLogins logins = new MemberLogins();
+    private DeploymentOptions deployment = new DeploymentOptions();
 
     private final ServerLog log = new ServerLog("forward");
     private volatile Login ofServers = Login.NONE;
     private volatile Login ofSentinels = Login.NONE;
     private String passwordProblem = "";
-
-    /** Removes the tools' {@code --timeout}, because an idle connection stays open here. */
-    static final class WithoutTimeout implements picocli.CommandLine.IModelTransformer {
-        @Override
-        public CommandSpec transform(CommandSpec command) {
-            return command.remove(command.findOption("--timeout"));
-        }
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -123,7 +99,8 @@ final class ForwardCommand implements Callable<Integer> {
         try {
             options = options();
         } catch (ToolException invalid) {
-            ProcessEnd.standardError(ByteText.encode("vedette forward: " + invalid.getMessage() + "\n"));
+            ProcessEnd.standardError(
+                    ByteText.encode(TerminalText.escape("vedette forward: " + invalid.getMessage() + "\n")));
             return invalid.status();
         }
         MemoryWatch.begin(log, ProcessEnd::exit);
@@ -148,7 +125,7 @@ final class ForwardCommand implements Callable<Integer> {
                 });
         while (true) { // until a signal or a failure exits the process
             TimeUnit.SECONDS.sleep(PASSWORD_RELOAD_SECONDS);
-            if (logins.canReread()) {
+            if (deployment.canRereadPasswords()) {
                 rereadPasswords();
             }
         }
@@ -168,29 +145,27 @@ final class ForwardCommand implements Callable<Integer> {
     }
 
     private void readPasswords() throws ToolException {
-        ofServers = logins.ofServers();
-        ofSentinels = logins.ofSentinels(ofServers);
+        ofServers = deployment.access.serverLogin();
+        ofSentinels = deployment.sentinelLogin(ofServers);
     }
 
     private ForwarderOptions options() throws ToolException {
-        logins.access.validate();
+        deployment.resolve(List.of());
+        CredentialOptions.require(deployment.isGiven(), "specify the sentinels with --sentinel or VEDETTE_SENTINEL");
         CredentialOptions.require(
                 waitMillis > 0 && maxClients > 0, "--master-wait-milliseconds and --maxclients must be positive");
         CredentialOptions.require(port >= 0 && port <= 65_535, "--port must be a port number");
         CredentialOptions.require(metricsPort >= 0 && metricsPort <= 65_535, "--metrics-port must be a port number");
         CredentialOptions.require(keepAliveSeconds >= 0, "--tcp-keepalive must not be negative");
-        List<Endpoint> addresses = new ArrayList<>();
-        for (String sentinel : sentinels) {
-            addresses.add(ConnectionOptions.parse(sentinel, SentinelConfig.DEFAULT_PORT));
-        }
+        List<Endpoint> addresses = deployment.sentinelsOrNodes();
         readPasswords();
-        Encryption encryption = logins.access.encryption();
+        Encryption encryption = deployment.access.encryption();
         if (encryption != null) {
             CertificateWatch.logWarnings(encryption.reloadOnConnect(log), log);
         }
         int limit = (int) Math.min(maxClients, ProcessLimits.descriptors() / DESCRIPTORS_PER_CLIENT);
         return new ForwarderOptions(
-                ByteText.encode(masterName),
+                ByteText.encode(deployment.masterName()),
                 addresses,
                 () -> ofSentinels,
                 () -> ofServers,

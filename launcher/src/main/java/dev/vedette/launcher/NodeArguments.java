@@ -1,16 +1,22 @@
 package dev.vedette.launcher;
 
+import dev.vedette.console.ConsoleOptions;
 import dev.vedette.file.PrivateFiles;
 import dev.vedette.launcher.config.RawArguments;
+import dev.vedette.net.ToolVariables;
 import dev.vedette.node.NodeOptions;
+import dev.vedette.node.NodeTls;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.connection.Environment;
 import dev.vedette.wire.tls.TlsSettings;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -93,8 +99,11 @@ final class NodeArguments {
                 .anyMatch(consoleParser.getParseResult()::hasMatchedOption);
     }
 
-    /** Gives the console's flags the defaults that follow from the node's. */
-    void completeConsole(ServerConfig config, NodeOptions node) throws IOException {
+    /**
+     * Gives the console's flags the defaults that follow from the node's. Returns those of the connection options, which replace the
+     * process's environment: that may describe another deployment.
+     */
+    Environment completeConsole(ServerConfig config, NodeOptions node) throws IOException {
         Predicate<String> given = consoleParser.getParseResult()::hasMatchedOption;
         if (!given.test("--dir") && !flags.noConsole) {
             console.files.directory =
@@ -104,22 +113,44 @@ final class NodeArguments {
         if (!given.test("--host") && node.peers().ownAddress().isLoopbackAddress()) {
             console.web.host = node.peers().ownAddress().getHostAddress();
         }
+        Map<String, String> defaults = new HashMap<>();
+        String password = hasConsoleLogin()
+                ? System.getenv(ToolVariables.PASSWORD)
+                : ByteText.decode(config.getString("requirepass"));
+        put(defaults, ToolVariables.PASSWORD, password);
+        put(defaults, ToolVariables.KEY_PASSWORD, System.getenv(ToolVariables.KEY_PASSWORD));
         if (!given.test("--sentinel")) {
             // As on the event bus, an IPv6 address has no brackets. Otherwise each sentinel would be listed twice.
-            console.nodes.sentinels = node.peers().hosts().stream()
+            console.nodes.useSentinels(node.peers().hosts().stream()
                     .map(host -> host + ":" + node.sentinelPort())
-                    .toList();
-        }
-        if (!hasConsoleLogin()) {
-            console.nodes.password = ByteText.decode(config.getString("requirepass"));
+                    .toList());
         }
         if (!given.test("--tls") && config.getBool("tls-replication")) {
             TlsSettings tls = config.tls();
             TlsSettings.Identity identity = Objects.requireNonNullElse(tls.asClient(), tls.own());
-            console.nodes.tls = true;
-            console.nodes.ca = tls.caFile();
-            console.nodes.certificate = identity.certificate();
-            console.nodes.key = identity.key();
+            console.nodes.access.useTls(tls.caFile(), identity);
+            put(
+                    defaults,
+                    ToolVariables.KEY_PASSWORD,
+                    identity.password() == null ? null : ByteText.decode(identity.password()));
+        }
+        if (NodeTls.isAutomatic(config)
+                && !given.test("--https-cert")
+                && !ConsoleOptions.isLoopback(console.web.host)) {
+            TlsSettings.Identity own = config.tls().own();
+            console.web.certificate = own.certificate();
+            console.web.key = own.key();
+            put(
+                    console.keyPasswords,
+                    "VEDETTE_HTTPS_KEY_PASS",
+                    own.password() == null ? null : ByteText.decode(own.password()));
+        }
+        return new Environment(defaults);
+    }
+
+    private static void put(Map<String, String> variables, String name, @Nullable String value) {
+        if (value != null) {
+            variables.put(name, value);
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.vedette.membership.MemberKeys;
 import dev.vedette.membership.Membership;
 import dev.vedette.node.GroupNode;
 import dev.vedette.node.NodeOptions;
+import dev.vedette.node.NodeTls;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.log.ProcessLog;
 import dev.vedette.process.log.ServerLog;
@@ -19,7 +20,9 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.connection.Environment;
 import dev.vedette.wire.tls.JdkPolicy;
+import dev.vedette.wire.tls.TlsSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -42,7 +45,7 @@ import picocli.CommandLine.ParameterException;
 public final class NodeMain {
 
     private final ServerLog log = new ServerLog("main");
-    private final ServerMain server = new ServerMain(log);
+    private final ServerMain server = new ServerMain(log, true);
 
     private NodeMain() {}
 
@@ -67,13 +70,12 @@ public final class NodeMain {
             ProcessEnd.standardError(ByteText.encode(invalid.getMessage() + "\nSee 'vedette node --help'.\n"));
             ProcessEnd.exit(2);
         } catch (FileSystemException failure) {
-            log.log(Level.WARNING, "Cannot use " + failure.getFile() + ": " + ConfigurationFile.reason(failure));
+            server.refuse("Cannot use " + failure.getFile() + ": " + ConfigurationFile.reason(failure), null);
         } catch (IOException | FatalConfigException failure) {
-            log.log(Level.WARNING, String.valueOf(failure.getMessage()));
+            server.refuse(String.valueOf(failure.getMessage()), null);
         } catch (InterruptedException | RuntimeException failure) {
-            log.log(Level.WARNING, "The node cannot start", failure);
+            server.refuse("The node cannot start", failure);
         }
-        ProcessEnd.exit(1);
     }
 
     private void start(NodeArguments arguments) throws IOException, FatalConfigException, InterruptedException {
@@ -90,14 +92,26 @@ public final class NodeMain {
             config.assign("requirepass", password);
             config.withhold("requirepass", password::equals);
         }
+        NodeTls.apply(config);
         NodeOptions options = arguments.flags.options(config.bindAddresses(), arguments.flagged());
         HazelcastFile cluster = clusterFile(commandLine, options);
+        // The server's CA may also sign the clients' certificates, so it does not replace the cluster secret.
+        boolean protectedBus = cluster.isProtected();
+        TlsSettings tls = config.tls();
+        Path authorities = tls.caFile();
+        // The bus has one certificate for both directions, and a cluster.xml may have members that are not nodes.
+        if (NodeTls.isAutomatic(config)
+                && authorities != null
+                && tls.asClient() == null
+                && commandLine.clusterConfig() == null) {
+            cluster = cluster.orTls(tls.own(), authorities);
+        }
         Consumer<List<String>> onHosts = commandLine.clusterConfig() == null ? cluster::setHosts : _ -> {};
         GroupNode node = new GroupNode(
                 config,
                 options,
                 cluster.deriveFromSecret("member login"),
-                cluster.isProtected(),
+                protectedBus,
                 onHosts,
                 log,
                 logOf('X', config),
@@ -105,9 +119,9 @@ public final class NodeMain {
         Promise<HazelcastMember> member = Promise.promise();
         boolean hasMetricsPort = config.getInt("metrics-port") != 0;
         if (!arguments.flags.noConsole || hasMetricsPort) {
-            arguments.completeConsole(config, options);
-            ConsoleVerticle console =
-                    arguments.console.verticle(node.forConsole(arguments.hasConsoleLogin()), logOf('W', config));
+            Environment defaults = arguments.completeConsole(config, options);
+            ConsoleVerticle console = arguments.console.verticle(
+                    defaults, node.forConsole(arguments.hasConsoleLogin()), logOf('W', config));
             member.future()
                     .onSuccess(joined -> deploy(joined.vertx(), console, !arguments.flags.noConsole, hasMetricsPort));
         }
@@ -136,16 +150,17 @@ public final class NodeMain {
     }
 
     private HazelcastFile clusterFile(CommandLine commandLine, NodeOptions options) throws IOException {
-        HazelcastFile given = ServerMain.clusterFile(commandLine, log);
+        MemberKeys keys = MemberKeys.read(commandLine.clusterKeys(), System.getenv());
+        String given = commandLine.clusterConfig();
         if (given != null) {
-            return given;
+            return HazelcastFile.read(BytePath.of(given)).with(keys);
         }
         // The port separates groups that share hosts.
         return HazelcastFile.ofHosts(
                         "vedette-" + options.sentinelPort(),
                         options.peers().hosts(),
                         options.peers().ownAddress())
-                .with(MemberKeys.read(commandLine.clusterKeys(), System.getenv()));
+                .with(keys);
     }
 
     private static ServerLog logOf(char role, ServerConfig config) {

@@ -27,6 +27,8 @@ import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.TerminalText;
 import dev.vedette.training.jit.WarmUpSwitch;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.tls.JdkPolicy;
@@ -46,15 +48,18 @@ import org.jspecify.annotations.Nullable;
 public final class ServerMain {
 
     private final ServerLog log;
+    private final boolean repeatsRefusals;
 
-    ServerMain(ServerLog log) {
+    /** @param repeatsRefusals whether the cause of a failed start also goes to standard error if the log is a file. Redis's does not */
+    ServerMain(ServerLog log, boolean repeatsRefusals) {
         this.log = log;
+        this.repeatsRefusals = repeatsRefusals;
     }
 
     /** Starts a node asynchronously. It keeps running until the process exits. */
     public static void main(String[] arguments) {
         JdkPolicy.applyToProcess();
-        new ServerMain(new ServerLog("main")).run(arguments);
+        new ServerMain(new ServerLog("main"), false).run(arguments);
     }
 
     private void run(String... arguments) {
@@ -140,7 +145,7 @@ public final class ServerMain {
 
     private void report(FatalConfigException fatal) {
         if (fatal.isLogged()) {
-            log.log(Level.WARNING, fatal.text());
+            refuse(fatal.text(), null);
         } else {
             standardError(fatal.text());
         }
@@ -214,10 +219,10 @@ public final class ServerMain {
                 exit(1);
             }
             if (reason instanceof ClusterPortException) {
-                log.log(Level.WARNING, String.valueOf(reason.getMessage()));
-                exit(1);
+                refuse(String.valueOf(reason.getMessage()), null);
             }
             if (reason instanceof DataNotLoadedException) {
+                repeat("The data cannot be loaded.");
                 exit(1);
             }
             String message = String.valueOf(reason.getMessage());
@@ -226,17 +231,27 @@ public final class ServerMain {
                 boolean tls = message.contains(":" + encrypted);
                 int port = config.getInt(tls ? "tls-port" : "port");
                 log.log(Level.WARNING, "Warning: " + message);
-                log.log(
-                        Level.WARNING,
-                        "Failed listening on port " + port + (tls ? " (TLS)" : " (TCP)") + ", aborting.");
-                exit(1);
+                refuse("Failed listening on port " + port + (tls ? " (TLS)" : " (TCP)") + ", aborting.", null);
             }
             if (reason instanceof BindException || message.contains("bind")) {
-                log.log(Level.WARNING, "Failed listening: " + message);
-                exit(1);
+                refuse("Failed listening: " + message, null);
             }
         }
-        log.log(Level.WARNING, "The server cannot start", cause);
+        refuse("The server cannot start", cause);
+    }
+
+    /** Logs why the start has failed, and exits. */
+    void refuse(String message, @Nullable Throwable cause) {
+        log.log(Level.WARNING, message, cause);
+        repeat(cause == null ? message : message + ": " + cause);
         exit(1);
+    }
+
+    private void repeat(String message) {
+        Path file = log.file();
+        if (repeatsRefusals && file != null) {
+            String text = ByteText.decode(message) + "\nThe node has not started. Its log is " + file + "\n";
+            standardError(ByteText.encode(TerminalText.escape(text)));
+        }
     }
 }

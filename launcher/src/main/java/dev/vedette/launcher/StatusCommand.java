@@ -9,20 +9,21 @@ import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.status.Reading;
 import dev.vedette.console.status.StatusReport;
 import dev.vedette.net.HostNames;
+import dev.vedette.net.TrustedHosts;
 import dev.vedette.process.ProcessVertx;
-import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.tools.command.EscapingWriter;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.CredentialOptions;
+import dev.vedette.tools.connection.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.PrintWriter;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +37,11 @@ import picocli.CommandLine.Spec;
 /** {@code vedette status}: prints the {@link Assessment} of one {@link Reading} of a deployment. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
+        preprocessor = ConnectionOptions.ShortHelp.class,
         versionProvider = VedetteMain.Versions.class,
         sortOptions = false,
         abbreviateSynopsis = true,
-        modelTransformer = ForwardCommand.WithoutTimeout.class,
+        modelTransformer = DeploymentOptions.WithoutTimeout.class,
         header = "Shows whether a deployment is healthy, and a remedy for each problem.",
         description =
                 "%nIt works with nodes, Sentinel, cluster mode and plain replication, also of Redis and Valkey.%n",
@@ -63,8 +64,8 @@ final class StatusCommand implements Callable<Integer> {
             paramLabel = "HOST[:PORT]",
             split = ",",
             description =
-                    "Any server, sentinel or master port. A host alone means its ports 26379 and 6379. Default: 127.0.0.1")
-    private List<String> members = List.of("127.0.0.1");
+                    "Any server, sentinel or master port. A host alone means its ports 26379 and 6379. Default: --node or --sentinel")
+    private List<String> members = List.of();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -79,7 +80,16 @@ final class StatusCommand implements Callable<Integer> {
     private int waitSeconds;
 
     @Mixin
-    private MemberLogins logins = new MemberLogins();
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    boolean help;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Print version information and exit.")
+    boolean version;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -87,13 +97,15 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         picocli.CommandLine output = Objects.requireNonNull(spec).commandLine();
+        PrintWriter out = new EscapingWriter(output.getOut());
+        PrintWriter err = new EscapingWriter(output.getErr());
         try {
             StatusReport report = read();
-            checkNames(report, output.getErr());
+            checkNames(report, err);
             if (json) {
-                output.getOut().println(StatusOutput.json(report).encodePrettily());
+                out.println(StatusOutput.json(report).encodePrettily());
             } else {
-                StatusOutput.print(report, output.getOut());
+                StatusOutput.print(report, out);
             }
             return switch (report.assessment().health()) {
                 case HEALTHY -> 0;
@@ -103,11 +115,10 @@ final class StatusCommand implements Callable<Integer> {
             };
         } catch (ToolException failure) {
             if (json) {
-                output.getOut()
-                        .println(StatusOutput.json(String.valueOf(failure.getMessage()))
-                                .encodePrettily());
+                out.println(
+                        StatusOutput.json(String.valueOf(failure.getMessage())).encodePrettily());
             }
-            output.getErr().println("vedette status: " + failure.getMessage());
+            err.println("vedette status: " + failure.getMessage());
             return failure.status();
         }
     }
@@ -129,18 +140,23 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private StatusReport read() throws ToolException, InterruptedException {
-        logins.access.validate();
+        connection.resolveWithNodes(members);
+        connection.requireTcp();
         CredentialOptions.require(waitSeconds >= 0, "--wait must not be negative");
         List<String> addresses = addresses();
-        Login servers = logins.ofServers();
+        Login servers = connection.access.serverLogin();
         ConsoleOptions options = new ConsoleOptions()
-                .withLogins(new Logins(ofConsole(servers), ofConsole(logins.ofSentinels(servers)), Map.of()));
-        ConsoleCertificates tls = new ConsoleCertificates(null, logins.access.encryption());
+                .withLogins(new Logins(
+                        ConsoleMain.ofConsole(servers),
+                        ConsoleMain.ofConsole(connection.sentinelLogin(servers)),
+                        Map.of()));
+        ConsoleCertificates tls = new ConsoleCertificates(null, connection.access.encryption());
         Vertx vertx = ProcessVertx.start(1, Connector.logOnlyWarnings());
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
         while (true) {
             Future<StatusReport> reading = Future.future(result -> vertx.runOnContext(_ -> Future.succeededFuture()
-                    .compose(_ -> Reading.take(vertx, options, tls, addresses))
+                    .compose(_ ->
+                            Reading.take(vertx, options, tls, new TrustedHosts(connection.trustedHosts()), addresses))
                     .onComplete(result)));
             StatusReport report = reading.otherwiseEmpty().await();
             boolean late = System.nanoTime() - endNanos >= 0;
@@ -155,19 +171,14 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private List<String> addresses() throws ToolException {
-        Set<String> addresses = new LinkedHashSet<>();
-        for (String member : members) {
-            for (int port : List.of(SentinelConfig.DEFAULT_PORT, ConnectionOptions.DEFAULT_PORT)) {
-                if (ConnectionOptions.parse(member, port) instanceof Endpoint.Tcp tcp) {
-                    addresses.add(tcp.host() + ":" + tcp.port());
-                }
-            }
+        List<Endpoint> addresses = new ArrayList<>(connection.sentinels());
+        if (addresses.isEmpty() || !connection.nodeAddresses().isEmpty()) {
+            addresses.addAll(connection.endpoints(ConnectionOptions.DEFAULT_SENTINEL_PORT));
+            addresses.addAll(connection.endpoints(ConnectionOptions.DEFAULT_PORT));
         }
-        return List.copyOf(addresses);
-    }
-
-    private static Logins.Login ofConsole(Login login) {
-        return new Logins.Login(
-                Objects.requireNonNullElse(login.user(), ""), Objects.requireNonNullElse(login.password(), ""));
+        return addresses.stream()
+                .map(address -> address.host() + ":" + address.port())
+                .distinct()
+                .toList();
     }
 }

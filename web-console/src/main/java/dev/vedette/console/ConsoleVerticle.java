@@ -10,17 +10,19 @@ import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.HostNode;
 import dev.vedette.console.settings.HostedSettings;
-import dev.vedette.console.settings.TrustedHosts;
 import dev.vedette.console.shards.ClusterOperations;
 import dev.vedette.console.shell.Shell;
 import dev.vedette.console.show.ConsoleServer;
+import dev.vedette.net.TrustedHosts;
 import dev.vedette.wire.tls.TlsException;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ public final class ConsoleVerticle extends VerticleBase {
     private final TrustedHosts trusted;
     private final @Nullable HostNode node;
     private final ConsoleTls tls;
+    private final Map<String, String> keyPasswords;
     private final int tlsReloadSeconds;
     private final System.Logger log;
     private @Nullable ConsoleServer server;
@@ -62,11 +65,12 @@ public final class ConsoleVerticle extends VerticleBase {
 
     /** Creates a console that checks its certificate files for changes at this interval; 0 disables the checks. */
     public ConsoleVerticle(ConsoleOptions options, ConsoleTls tls, int tlsReloadSeconds, System.Logger log) {
-        this(options, tls, tlsReloadSeconds, List.of(), null, log);
+        this(options, tls, tlsReloadSeconds, List.of(), System.getenv(), null, log);
     }
 
     /**
      * @param trustedHosts patterns for the hosts that receive the credentials, besides those in the options
+     * @param keyPasswords the passwords of encrypted keys, by the names of their environment variables
      * @param node the node in whose process the console runs, or null
      */
     @ApiStatus.Internal
@@ -75,11 +79,15 @@ public final class ConsoleVerticle extends VerticleBase {
             ConsoleTls tls,
             int tlsReloadSeconds,
             List<String> trustedHosts,
+            Map<String, String> keyPasswords,
             @Nullable HostNode node,
             System.Logger log) {
         this.options = options;
         this.settings = node == null ? options : new HostedSettings(options, node);
-        this.trusted = new TrustedHosts(trustedHosts, options);
+        this.trusted = new TrustedHosts(trustedHosts);
+        Stream.of(options.nodes(), options.sentinels(), options.logins().nodes().keySet())
+                .forEach(addresses -> addresses.forEach(trusted::add));
+        this.keyPasswords = keyPasswords;
         this.node = node;
         this.tls = tls;
         this.tlsReloadSeconds = tlsReloadSeconds;
@@ -99,7 +107,7 @@ public final class ConsoleVerticle extends VerticleBase {
     }
 
     private ConsoleCertificates certificates(Context loop) throws TlsException {
-        ConsoleCertificates certificates = tls.read(System.getenv());
+        ConsoleCertificates certificates = tls.read(keyPasswords);
         certificates.watch(loop.owner(), tlsReloadSeconds, log);
         return certificates;
     }

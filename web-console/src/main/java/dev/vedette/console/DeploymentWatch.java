@@ -14,7 +14,7 @@ import dev.vedette.console.probe.StateProbe;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.HostNode;
-import dev.vedette.console.settings.TrustedHosts;
+import dev.vedette.net.TrustedHosts;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;

@@ -344,7 +344,8 @@ class ConsoleIT {
                 "it is polled", received::toString, bytes -> bytes.indexOf("INFO") < bytes.lastIndexOf("INFO"));
         assertFalse(received.toString().contains("hunter2"), received.toString());
 
-        vertx.deployVerticle(new ConsoleVerticle(options, ConsoleTls.NONE, 0, List.of("127.0.0.0/30"), null, LOG))
+        vertx.deployVerticle(
+                        new ConsoleVerticle(options, ConsoleTls.NONE, 0, List.of("127.0.0.0/30"), Map.of(), null, LOG))
                 .await();
         Eventually.match("it gets the password", received::toString, bytes -> bytes.contains("hunter2"));
     }

@@ -2,6 +2,7 @@ package dev.vedette.launcher.config;
 
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.command.EscapingWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,12 @@ public final class RawArguments {
     /** Returns a picocli parser that creates byte-exact paths. */
     public static picocli.CommandLine parser(Object program) {
         return new picocli.CommandLine(program)
-                .registerConverter(Path.class, name -> BytePath.of(ByteText.encode(name)));
+                .registerConverter(Path.class, name -> BytePath.of(ByteText.encode(name)))
+                .setExecutionExceptionHandler((bug, command, _) -> {
+                    // Its message may quote a reply.
+                    bug.printStackTrace(new EscapingWriter(command.getErr()));
+                    return command.getCommandSpec().exitCodeOnExecutionException();
+                });
     }
 
     private static boolean isPlain(String argument) {

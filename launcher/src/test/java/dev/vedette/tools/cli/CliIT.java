@@ -17,6 +17,7 @@ import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.connection.CliConnection;
+import dev.vedette.tools.connection.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -222,7 +223,8 @@ class CliIT {
     @Test
     void noticesThatTheServerHasClosedAnIdleConnection() throws IOException {
         int port = servers.start(Maker.REDIS).port();
-        try (CliConnection idle = new CliConnection(Endpoint.of("127.0.0.1", port), null, Duration.ofSeconds(30))) {
+        try (CliConnection idle =
+                new CliConnection(Endpoint.of("127.0.0.1", port), Transport.PLAIN, Duration.ofSeconds(30))) {
             String id = idle.call(List.of("CLIENT", "ID")).text();
             assertTrue(idle.isOpen());
             TestClient.text(port, "CLIENT", "KILL", "ID", id);

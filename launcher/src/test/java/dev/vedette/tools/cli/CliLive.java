@@ -30,7 +30,9 @@ class CliLive {
         try (Servers servers = new Servers(scratch)) {
             int port = servers.start(Peer.REDIS8).port();
             CliComparison.inPipe(reference, port, input);
-            CliComparison.onTerminal(reference, port, Files.writeString(scratch.resolve("input"), input));
+            // On a terminal, redis-cli does not escape this control character.
+            CliComparison.onTerminal(
+                    reference, port, Files.writeString(scratch.resolve("input"), input.replace("\\200", "")));
         }
     }
 }

@@ -52,7 +52,7 @@ class PasswordFileIT {
                     " secret", "has leading spaces");
             for (Map.Entry<String, String> flaw : flaws.entrySet()) {
                 Files.writeString(file, flaw.getKey());
-                CredentialOptions access = new CredentialOptions().with(null, file, false, null, null, null);
+                CredentialOptions access = new CredentialOptions().with("--from-", null, file, false, null, null, null);
                 Endpoint endpoint = Endpoint.of("127.0.0.1", server.port());
                 try (Connector connector = new Connector(access)) {
                     for (ToolException failure : List.of(

@@ -48,7 +48,7 @@ class SentinelLookupIT {
     }
 
     private static SentinelLookup lookup(Endpoint... sentinels) {
-        return new SentinelLookup(List.of(sentinels), "m", List.of(Login.NONE), null, TIMEOUT);
+        return new SentinelLookup(List.of(sentinels), "m", List.of(Login.NONE), Transport.PLAIN, TIMEOUT);
     }
 
     @Test

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockingConnection implements AutoCloseable {
 
+    static final String NOT_RESP = "the reply is not in the Redis protocol";
+
+    private static final long TIMER_MARGIN_MILLIS = 2000;
     private static final int READ_AHEAD_BYTES = 1 << 20;
 
     private final Context context;
@@ -67,8 +70,8 @@ public final class BlockingConnection implements AutoCloseable {
             context.runOnContext(start -> client.connect(endpoint, login, timeoutMillis)
                     .map(connection -> new BlockingConnection(context, connection, endpoint, timeoutMillis))
                     .onComplete(opened::complete, opened::completeExceptionally));
-            // The client's own timer does not fire if Vert.x is closed meanwhile.
-            return opened.get(timeoutMillis, TimeUnit.MILLISECONDS);
+            // The client's own timer, whose failure names the step, does not fire if Vert.x is closed meanwhile.
+            return opened.get(timeoutMillis + Math.min(timeoutMillis, TIMER_MARGIN_MILLIS), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException | RejectedExecutionException failure) {
             var _ = opened.thenAccept(BlockingConnection::close);
             throw new IOException(endpoint + ": " + describe(failure), failure);
@@ -200,7 +203,7 @@ public final class BlockingConnection implements AutoCloseable {
             case ExecutionException wrapper -> describe(Objects.requireNonNull(wrapper.getCause()));
             case TimeoutException _ -> "timed out";
             case Login.RejectedException rejected -> "authentication failed: " + rejected.getMessage();
-            case ProtocolException _ -> "the reply is not in the Redis protocol";
+            case ProtocolException _ -> NOT_RESP;
             default -> Encryption.reason(failure);
         };
     }

@@ -7,6 +7,7 @@ import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
@@ -43,7 +44,17 @@ public final class Client {
 
     /** Connects without logging in. The future fails with the exception of the resolver, the socket or TLS. */
     public Future<Connection> connect(Endpoint endpoint) {
-        return openSocket(endpoint).map(socket -> Connection.over(vertx, socket, options.limits()));
+        return connect(endpoint, Promise.promise());
+    }
+
+    /** @param handshake completes when a TLS handshake begins */
+    private Future<Connection> connect(Endpoint endpoint, Promise<Void> handshake) {
+        TlsOption flag = options.tlsOption();
+        return openSocket(endpoint, handshake).map(socket -> {
+            boolean plain =
+                    endpoint instanceof Endpoint.Tcp && !handshake.future().isComplete();
+            return Connection.over(vertx, socket, options.limits(), flag != null && plain ? flag.missing() : "");
+        });
     }
 
     /**
@@ -53,10 +64,19 @@ public final class Client {
      * @param timeoutMillis the limit for all steps together
      */
     public Future<Connection> connect(Endpoint endpoint, Login login, long timeoutMillis) {
-        Future<Connection> opening = connect(endpoint);
+        Promise<Void> handshake = Promise.promise();
+        Future<Connection> opening = connect(endpoint, handshake);
         return Timeouts.limit(vertx, timeoutMillis, opening.compose(login::authenticate))
-                .recover(failure -> Future.failedFuture(blameLookup(endpoint, failure)))
+                .recover(failure -> Future.failedFuture(
+                        handshake.future().isComplete() && !opening.isComplete()
+                                ? explainHandshake(failure)
+                                : blameLookup(endpoint, failure)))
                 .onFailure(failure -> opening.onSuccess(Connection::close));
+    }
+
+    private Throwable explainHandshake(Throwable failure) {
+        TlsOption flag = options.tlsOption();
+        return flag == null ? failure : flag.explainHandshake(failure);
     }
 
     private Throwable blameLookup(Endpoint endpoint, Throwable failure) {
@@ -81,20 +101,24 @@ public final class Client {
      * connection attempt of this class, it fails with a {@link java.net.ConnectException} only if the port is closed.
      */
     public Future<NetSocket> openSocket(Endpoint endpoint) {
+        return openSocket(endpoint, Promise.promise());
+    }
+
+    private Future<NetSocket> openSocket(Endpoint endpoint, Promise<Void> handshake) {
         long startNanos = System.nanoTime();
-        return open(endpoint)
+        return open(endpoint, handshake)
                 .recover(failure ->
                         Future.failedFuture(ConnectFailures.narrow(failure, System.nanoTime() - startNanos)));
     }
 
-    private Future<NetSocket> open(Endpoint endpoint) {
+    private Future<NetSocket> open(Endpoint endpoint, Promise<Void> handshake) {
         // Inside compose, an invalid port or a closed client fails the future instead of throwing.
         return Future.succeededFuture(endpoint).compose(target -> switch (target) {
             case Endpoint.Unix unix -> sockets.connect(SocketAddress.domainSocketAddress(unix.toString()));
             case Endpoint.Tcp tcp ->
                 Encryption.beforeConnect(options.encryption().get(), vertx)
                         .compose(_ -> openTcp(tcp.host(), tcp.port()))
-                        .compose(socket -> prepare(socket, tcp.host()));
+                        .compose(socket -> prepare(socket, tcp.host(), handshake));
         });
     }
 
@@ -104,12 +128,16 @@ public final class Client {
                 : new ConnectByName(vertx.getOrCreateContext(), sockets, names, host, port).start();
     }
 
-    private Future<NetSocket> prepare(NetSocket socket, String name) {
+    private Future<NetSocket> prepare(NetSocket socket, String name, Promise<Void> handshake) {
         KeepAlive.set(VertxInternals.channel(socket), options.keepAlive().getAsInt());
         Encryption encryption = options.encryption().get();
-        return options.reconnects()
-                ? Encryption.secureWithRetries(encryption, socket, name)
-                : Encryption.secure(encryption, socket, name);
+        if (encryption != null) {
+            handshake.complete();
+        }
+        return (options.reconnects()
+                        ? Encryption.secureWithRetries(encryption, socket, name)
+                        : Encryption.secure(encryption, socket, name))
+                .recover(failure -> Future.failedFuture(explainHandshake(failure)));
     }
 
     Vertx vertx() {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepAlive returns the {@code tcp-keepalive} seconds of each new connection
  * @param encryption returns the TLS setup of each new connection, or null for plain text
  * @param reconnects whether the caller retries failed connections, which allows {@link Encryption#secureWithRetries}
+ * @param tlsOption the flag that failures name if only one end uses TLS; null if the user has none
  */
 public record ClientOptions(
         int connectMillis,
@@ -21,30 +22,36 @@ public record ClientOptions(
         IntSupplier keepAlive,
         Supplier<@Nullable Encryption> encryption,
         boolean reconnects,
-        ReplyLimits limits) {
+        ReplyLimits limits,
+        @Nullable TlsOption tlsOption) {
 
     /** Returns the settings for plain TCP with the default limits. */
     public static ClientOptions connectingWithin(int millis) {
-        return new ClientOptions(millis, null, () -> KeepAlive.DEFAULT_SECONDS, () -> null, false, ReplyLimits.DEFAULT);
+        return new ClientOptions(
+                millis, null, () -> KeepAlive.DEFAULT_SECONDS, () -> null, false, ReplyLimits.DEFAULT, null);
     }
 
     public ClientOptions withSourceAddress(@Nullable String sourceAddress) {
-        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits, tlsOption);
     }
 
     public ClientOptions withKeepAlive(IntSupplier keepAlive) {
-        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits, tlsOption);
     }
 
     public ClientOptions withEncryption(Supplier<@Nullable Encryption> encryption) {
-        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits, tlsOption);
     }
 
     public ClientOptions withReconnects() {
-        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, true, limits);
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, true, limits, tlsOption);
+    }
+
+    public ClientOptions withTlsOption(@Nullable TlsOption tlsOption) {
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits, tlsOption);
     }
 
     public ClientOptions withLimits(ReplyLimits limits) {
-        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits, tlsOption);
     }
 }

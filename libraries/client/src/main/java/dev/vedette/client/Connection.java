@@ -44,6 +44,7 @@ public final class Connection {
 
     private final Vertx vertx;
     private final NetSocket socket;
+    private final String earlyEndHint;
     private final SocketAddress localAddress;
     private final RedisBinding binding;
     private final RedisConnection redis;
@@ -59,7 +60,8 @@ public final class Connection {
     private long receivedBytesMax = Long.MAX_VALUE;
     private volatile long lastReceivedNanos = System.nanoTime();
 
-    private Connection(Vertx vertx, NetSocket socket, ReplyLimits limits) {
+    private Connection(Vertx vertx, NetSocket socket, ReplyLimits limits, String earlyEndHint) {
+        this.earlyEndHint = earlyEndHint;
         this.vertx = vertx;
         this.socket = socket;
         this.localAddress = socket.localAddress();
@@ -68,13 +70,14 @@ public final class Connection {
         this.decoder = new RespDecoder(limits.bulkBytes(), limits.elements(), limits.lineBytes());
     }
 
-    static Connection over(Vertx vertx, NetSocket socket, ReplyLimits limits) {
-        Connection connection = new Connection(vertx, socket, limits);
+    /** @param earlyEndHint is appended to the cause if the server ends the connection before its first reply */
+    static Connection over(Vertx vertx, NetSocket socket, ReplyLimits limits, String earlyEndHint) {
+        Connection connection = new Connection(vertx, socket, limits, earlyEndHint);
         connection.redis.handler(message -> connection.messageHandler.accept(RedisBinding.reply(message)));
         connection.redis.exceptionHandler(connection::fail);
         socket.handler(connection::receive);
-        socket.exceptionHandler(connection::fail);
-        socket.endHandler(ended -> connection.fail(new EOFException("the server closed the connection")));
+        socket.exceptionHandler(connection::lose);
+        socket.endHandler(ended -> connection.lose(new EOFException("the server closed the connection")));
         return connection;
     }
 
@@ -209,6 +212,15 @@ public final class Connection {
         }
     }
 
+    private void lose(Throwable cause) {
+        boolean early = receivedBytesAtLastReply == 0 && !earlyEndHint.isEmpty();
+        fail(early ? new IOException(describe(cause) + earlyEndHint) : cause);
+    }
+
+    private static String describe(Throwable cause) {
+        return cause instanceof ProtocolException ? BlockingConnection.NOT_RESP : "the server closed the connection";
+    }
+
     /** Bypasses the handlers of Vert.x and TLS, which would wait forever for an unresponsive server. */
     private void discardOutput() {
         ChannelHandlerContext first = VertxInternals.channel(socket).pipeline().firstContext();
@@ -270,7 +282,7 @@ public final class Connection {
             decode(Objects.requireNonNull(decoder), chunk);
             sendBacklog();
         } catch (RespFormatException invalid) {
-            fail(new ProtocolException(invalid.getMessage()));
+            lose(new ProtocolException(invalid.getMessage()));
         } catch (OutOfMemoryError full) {
             decoder = null; // Frees the incomplete reply.
             // After a lost reply, each later one would be matched to the wrong command.

@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param password null for none
  * @param optional whether to accept a server that rejects AUTH because it requires no password
  * @param doubt the likely cause of a rejection, such as an empty password file; null if none is known
+ * @param otherUser a second user name to try with the password if the first is rejected, or null
  */
 public record Login(
         @Nullable String user,
         @Nullable String password,
         boolean optional,
-        @Nullable String doubt) {
+        @Nullable String doubt,
+        @Nullable String otherUser) {
 
     /** Sends no AUTH. */
     public static final Login NONE = new Login(null, null, false);
@@ -35,7 +37,7 @@ public record Login(
     }
 
     public Login(@Nullable String user, @Nullable String password, boolean optional) {
-        this(user, password, optional, null);
+        this(user, password, optional, null, null);
     }
 
     /** Returns credentials that are sent as UTF-8 and that the server must accept. */
@@ -47,7 +49,7 @@ public record Login(
     }
 
     public Login withDoubt(@Nullable String cause) {
-        return new Login(user, password, optional, cause);
+        return new Login(user, password, optional, cause, otherUser);
     }
 
     /** Appends any {@link #doubt} to the message about a rejection. */
@@ -60,11 +62,14 @@ public record Login(
             return Future.succeededFuture(connection);
         }
         String secret = Objects.requireNonNullElse(password, "");
-        return connection
+        Future<Connection> first = connection
                 .send(user == null ? List.of("AUTH", secret) : List.of("AUTH", user, secret))
                 .compose(reply -> reply instanceof Reply.Error(String error) && !tolerates(error)
                         ? Future.failedFuture(new RejectedException(explain(withoutArguments(error))))
                         : Future.succeededFuture(connection));
+        return otherUser == null
+                ? first
+                : first.recover(_ -> new Login(otherUser, password, optional, doubt, null).authenticate(connection));
     }
 
     private boolean tolerates(String error) {

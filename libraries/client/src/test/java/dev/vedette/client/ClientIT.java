@@ -129,7 +129,7 @@ class ClientIT {
     void aFailedWriteIsReportedAfterSendReturns(Vertx vertx) throws Exception {
         Future<Boolean> reportedInSend =
                 onEventLoop(() -> client.openSocket(server.endpoint()).compose(socket -> {
-                    Connection connection = Connection.over(vertx, socket, ReplyLimits.DEFAULT);
+                    Connection connection = Connection.over(vertx, socket, ReplyLimits.DEFAULT, "");
                     Promise<Throwable> lost = Promise.promise();
                     connection.onLost(lost::complete);
                     var _ = ((DuplexChannel) VertxInternals.channel(socket)).shutdownOutput();

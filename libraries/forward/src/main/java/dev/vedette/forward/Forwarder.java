@@ -4,6 +4,7 @@ import dev.vedette.client.Client;
 import dev.vedette.client.ClientOptions;
 import dev.vedette.client.ConnectFailures;
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.TlsOption;
 import dev.vedette.net.AcceptPause;
 import dev.vedette.net.FailureClock;
 import dev.vedette.net.KeepAlive;
@@ -98,7 +99,9 @@ public final class Forwarder {
                 ClientOptions.connectingWithin(QueryLink.TIMEOUT_MILLIS).withKeepAlive(options.keepAliveSeconds());
         sockets = new Client(vertx, plain);
         masterSockets = new MasterSockets(loop, sockets, options.keepAliveSeconds());
-        queries = new Client(vertx, plain.withEncryption(options.encryption()));
+        // A node's forwarder has no sentinels, and no flag for TLS.
+        TlsOption flag = options.sentinels().isEmpty() ? null : TlsOption.MAIN;
+        queries = new Client(vertx, plain.withEncryption(options.encryption()).withTlsOption(flag));
         watch = new MasterWatch(queries, options, log, this::switchTo, this::alert);
         loop.runOnContext(_ -> tick());
     }

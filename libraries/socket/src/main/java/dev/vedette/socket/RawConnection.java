@@ -64,6 +64,7 @@ public final class RawConnection implements AutoCloseable {
     private final SocketInput in;
     private final OutputStream out;
     private long replyBytesMax = Long.MAX_VALUE;
+    private String earlyEndHint = "";
 
     private RawConnection(String address, SocketChannel channel, @Nullable Socket tcp, Duration timeout)
             throws IOException {
@@ -164,6 +165,17 @@ public final class RawConnection implements AutoCloseable {
         replyBytesMax = bytes;
     }
 
+    /** Sets the text that is appended to a failure other than a timeout, until the first reply has arrived. */
+    public void explainEarlyEnd(String hint) {
+        earlyEndHint = hint;
+    }
+
+    private IOException explained(IOException failure) {
+        return earlyEndHint.isEmpty() || failure instanceof InterruptedIOException
+                ? failure
+                : new IOException(failure.getMessage() + earlyEndHint, failure);
+    }
+
     /**
      * Sends AUTH, unless both arguments are null. Closes the connection if that fails.
      *
@@ -220,12 +232,23 @@ public final class RawConnection implements AutoCloseable {
             // Each keepalive restarts the timeout.
         }
         in.allow(replyBytesMax);
-        return Frame.read(in);
+        try {
+            Frame reply = Frame.read(in);
+            earlyEndHint = "";
+            return reply;
+        } catch (IOException failure) {
+            throw explained(failure);
+        }
     }
 
     /** Waits for the next byte. If it is a keepalive newline, consumes it and returns true. */
     public boolean skipKeepalive() throws IOException {
-        ByteBuffer next = in.filled();
+        ByteBuffer next;
+        try {
+            next = in.filled();
+        } catch (IOException failure) {
+            throw explained(failure);
+        }
         if (next.get(next.position()) != '\n') {
             return false;
         }

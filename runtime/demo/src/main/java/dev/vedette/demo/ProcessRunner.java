@@ -2,6 +2,7 @@ package dev.vedette.demo;
 
 import dev.vedette.demo.DemoPlan.Kind;
 import dev.vedette.demo.DemoPlan.Node;
+import dev.vedette.net.ToolVariables;
 import dev.vedette.training.aot.BackgroundBuild;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,7 @@ final class ProcessRunner implements NodeRunner {
                 .redirectErrorStream(true)
                 .redirectOutput(output(node).toFile());
         // The demo builds the AOT caches itself, after all nodes have started.
+        ToolVariables.ALL.forEach(builder.environment()::remove);
         builder.environment().put(BackgroundBuild.SUPPRESS_VARIABLE, "1");
         if (node.kind() == Kind.SERVER) {
             builder.environment().putIfAbsent(JAVA_OPTIONS, SMALL_HEAP);

@@ -10,6 +10,7 @@ import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.connection.SentinelLookup;
+import dev.vedette.tools.connection.Transport;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
 import io.vertx.core.json.JsonObject;
@@ -126,7 +127,8 @@ final class Readiness {
                 .<Endpoint>map(node -> Endpoint.of("127.0.0.1", node.port()))
                 .toList();
         try {
-            var view = new SentinelLookup(all, DemoPlan.MASTER_NAME, List.of(Login.NONE), null, RESP_TIMEOUT).view();
+            var view = new SentinelLookup(all, DemoPlan.MASTER_NAME, List.of(Login.NONE), Transport.PLAIN, RESP_TIMEOUT)
+                    .view();
             return plan.servers().stream()
                     .filter(server -> server.port() == view.claim().master().port())
                     .findAny();

@@ -9,6 +9,7 @@ import dev.vedette.file.Resources;
 import dev.vedette.process.log.JulBridge;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.tls.TlsSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -185,6 +186,11 @@ public final class HazelcastFile {
     /** Returns a copy that uses these keys to protect the event bus. */
     public HazelcastFile with(MemberKeys protection) {
         return new HazelcastFile(path, config, switchedOff, protection);
+    }
+
+    /** Returns this configuration with TLS on the event bus. A certificate from the {@link MemberKeys} stays in use. */
+    public HazelcastFile orTls(TlsSettings.Identity identity, Path authorities) throws IOException {
+        return with(keys.orTls(identity, authorities));
     }
 
     /** Returns whether a secret or TLS protects the event bus. */

@@ -88,6 +88,11 @@ public final class MemberKeys {
         return file;
     }
 
+    /** Returns these keys, with this certificate for the event bus unless it has one. */
+    MemberKeys orTls(Identity identity, Path authorities) throws TlsException {
+        return tls != null ? this : new MemberKeys(secret, VertxCertificates.read("event_bus", identity, authorities));
+    }
+
     /** See {@link MemberSecret#derive}. The list is empty without a secret. */
     List<String> derive(String purpose) {
         return secret == null ? List.of() : secret.derive(purpose);

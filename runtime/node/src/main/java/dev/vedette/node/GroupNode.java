@@ -278,8 +278,8 @@ public final class GroupNode {
         NotifySocket.of(config.getString("supervised"), System.getenv(), log).ready();
         return MonitoringPort.open(
                         sentinelVertx,
-                        config.getString("metrics-bind"),
-                        config.getInt("metrics-port"),
+                        config,
+                        log,
                         () -> Future.succeededFuture(""),
                         () -> Future.succeededFuture(""),
                         new NodeHealth(options.masterName(), control, forwarder, null, assessment).extras())

@@ -5,7 +5,6 @@ import dev.vedette.controller.group.GroupMode;
 import dev.vedette.controller.node.DirectoryOwner;
 import dev.vedette.controller.node.Hello;
 import dev.vedette.controller.node.StartRules;
-import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.PrivateFiles;
 import dev.vedette.net.HostNames;
 import dev.vedette.net.HostPort;
@@ -13,11 +12,9 @@ import dev.vedette.process.system.StateFileLock;
 import dev.vedette.sentinel.SentinelControl;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.RandomId;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Group;
-import dev.vedette.topology.MapJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,22 +29,22 @@ import org.jspecify.annotations.Nullable;
  * a master. The methods that throw IOException block, and the others are thread-safe.
  */
 final class NodeFiles {
-    static final String OWNER_FILE = "node.json";
-
     final SentinelFile sentinel;
 
     private final ServerConfig server;
     private final NodeOptions options;
     private final int serverPort;
     private final Platform platform;
-    private final Path ownerFile;
-    private final Path formerMode;
-    private final Path formerSettings;
+    private final OwnerFile ownerFile;
+    private final FormerFiles formerFiles;
 
     private volatile @Nullable DirectoryOwner owner;
     private volatile String memberId = "";
     private volatile FormerSettings former = FormerSettings.NONE;
     private Group stored = Group.NONE;
+
+    /** Whether the stored map had the group when the directory was read. */
+    private boolean adopted;
 
     NodeFiles(ServerConfig server, NodeOptions options, NodeAccess access, Platform platform) {
         this.server = server;
@@ -56,9 +52,8 @@ final class NodeFiles {
         this.platform = platform;
         serverPort = access.serverPort();
         sentinel = new SentinelFile(server, options, access);
-        ownerFile = server.directory().resolve(OWNER_FILE);
-        formerMode = server.directory().resolve("group.conf");
-        formerSettings = server.directory().resolve("group-settings.json");
+        ownerFile = OwnerFile.in(server.directory(), platform);
+        formerFiles = FormerFiles.in(server.directory());
     }
 
     Path directory() {
@@ -98,6 +93,7 @@ final class NodeFiles {
         memberId = master == null || state.myId() == null ? RandomId.next() : state.myId();
         owner = null;
         stored = Group.NONE;
+        adopted = false;
         Path quorumState = server.resolve("quorum-" + serverPort + ".json");
         if (master != null) {
             readMember(state, master);
@@ -120,44 +116,20 @@ final class NodeFiles {
 
     private void readMember(SentinelSettings state, SentinelSettings.Master master) throws IOException {
         ClusterMap map = storedMap();
-        owner = read(ownerFile, json -> MapJson.read(json, DirectoryOwner.class));
-        if (owner == null) {
-            boolean asynchronous =
-                    Files.exists(formerMode) && Files.readAllLines(formerMode).contains("write-quorum off");
-            String host = state.announceIp().isEmpty() ? options.peers().self() : Peers.normalize(state.announceIp());
-            owner = new DirectoryOwner(
-                    "",
-                    host,
-                    options.peers().hosts(),
-                    asynchronous ? Map.of(Group.WRITE_QUORUM, "off") : Map.of(),
-                    false,
-                    false);
-        }
-        Group adopted = map == null ? null : map.group();
-        former = adopted != null
-                ? FormerSettings.NONE
-                : Objects.requireNonNullElse(read(formerSettings, FormerSettings::parse), FormerSettings.NONE);
+        DirectoryOwner recorded = ownerFile.read();
+        owner = recorded != null ? recorded : formerFiles.owner(state, options.peers());
+        Group group = map == null ? null : map.group();
+        adopted = group != null;
+        former = adopted ? FormerSettings.NONE : formerFiles.settings();
         Map<String, String> sentinels = new HashMap<>();
         master.knownSentinels()
                 .forEach(known -> sentinels.put(known.runId(), known.address().toString()));
-        stored = adopted != null ? adopted : provisional(map, sentinels);
+        stored = group != null ? group : provisional(map, sentinels);
     }
 
     private @Nullable ClusterMap storedMap() {
         return GroupMode.storedMap(
                 platform, SentinelControl.mapFile(directory(), options.sentinelPort(), options.masterName()));
-    }
-
-    private static <T> @Nullable T read(Path file, Function<String, T> parse) throws IOException {
-        String json = Files.exists(file) ? ByteText.of(new ConfigurationFile(file).read()) : "";
-        try {
-            return json.isEmpty() ? null : parse.apply(json);
-        } catch (IllegalArgumentException damaged) {
-            throw new IOException(
-                    file + " is damaged (" + damaged.getMessage()
-                            + "). Delete it, and the node gets its contents from the group.",
-                    damaged);
-        }
     }
 
     /** Returns the group for as long as the map has none. Its members are the known sentinels that have the nodes' port. */
@@ -199,18 +171,12 @@ final class NodeFiles {
         if (refusal != null || isRemoved()) {
             throw new IOException(refusal == null ? DirectoryOwner.REMOVED : directory() + " " + refusal);
         }
-        if (!Files.exists(ownerFile) || needsRecord(stored)) {
+        if (!ownerFile.exists() || needsRecord(stored)) {
             record(stored);
         }
-        ClusterMap map = storedMap();
-        if (map != null && map.group() != null) {
-            deleteFormerFiles();
+        if (adopted) {
+            formerFiles.delete();
         }
-    }
-
-    private void deleteFormerFiles() throws IOException {
-        Files.deleteIfExists(formerMode);
-        Files.deleteIfExists(formerSettings);
     }
 
     /** Joins durably. The sentinel must be stopped. */
@@ -221,10 +187,10 @@ final class NodeFiles {
             throw new IOException(directory() + " has the voter's files of another group. Delete quorum-"
                     + options.sentinelPort() + " in it.");
         }
-        deleteFormerFiles();
+        formerFiles.delete();
         DirectoryOwner joined = new DirectoryOwner(
                 groupId, options.peers().self(), options.peers().hosts(), join.durability(), join.founded(), false);
-        write(joined);
+        ownerFile.write(joined);
         sentinel.join(join.view(), memberId);
         owner = joined;
     }
@@ -239,12 +205,8 @@ final class NodeFiles {
     synchronized DirectoryOwner record(Group group) throws IOException {
         DirectoryOwner updated =
                 Objects.requireNonNull(owner).updated(options.peers().hosts(), group, memberId);
-        write(updated);
+        ownerFile.write(updated);
         owner = updated;
         return updated;
-    }
-
-    private void write(DirectoryOwner value) throws IOException {
-        platform.disk().replace(ownerFile, MapJson.write(value) + "\n");
     }
 }

@@ -21,7 +21,7 @@ final class ServerDefaults {
         config.checkHostNames(peers.self());
         // No failover is possible until a replica has synced, and an emptied master does not start.
         config.changeDefault("repl-diskless-sync-delay", "0");
-        if (config.getInt("port") == 0 && config.getInt("tls-port") != 0) {
+        if (config.getInt("port") == 0 && config.getInt("tls-port") != 0 && !NodeTls.isAutomatic(config)) {
             config.changeDefault("tls-replication", "yes");
         }
         if (config.getInt("tls-port") != 0) {

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +37,7 @@ class ServerDefaultsTest {
     private ServerConfig restart() throws Exception {
         ServerConfig config = ServerConfig.parse(Path.of("redis.conf"), "", directory, false);
         Peers peers = Peers.of(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), List.of("10.0.0.2"));
+        NodeTls.apply(config);
         durability = Durability.of(config, flagged);
         ServerDefaults.apply(config, peers, List.of("derived"));
         return config;
@@ -154,6 +157,35 @@ class ServerDefaultsTest {
         config.set(List.of("appendonly", "no"), true, false);
         ConfigRewriter.rewrite(config, List.of(), false);
         assertFalse(restart().getBool("appendonly"));
+    }
+
+    private static final String CERTIFICATE = "tls-cert-file c\ntls-key-file k\ntls-ca-cert-file ca";
+
+    private static String tlsOf(ServerConfig config) {
+        return Stream.of("port", "tls-port", "tls-replication", "tls-auth-clients")
+                .map(config::show)
+                .collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void aCertificateTurnsTlsOnAlsoAfterARewrite() throws Exception {
+        ServerConfig config = start("requirepass a", "port 7000", CERTIFICATE);
+        assertEquals("0 7000 yes no", tlsOf(config));
+        assertFalse(rewrite(config).contains("tls-port"));
+        assertEquals("0 7000 yes no", tlsOf(restart()));
+        assertTrue(NodeTls.isAutomatic(restart()));
+        assertEquals("0 6379 yes yes", tlsOf(start("protected-mode no", CERTIFICATE)));
+        assertEquals("0 6379 yes yes", tlsOf(start("requirepass a", "tls-auth-clients yes", CERTIFICATE)));
+        assertThrows(IOException.class, () -> start("requirepass a", "tls-cert-file c", "tls-key-file k"));
+    }
+
+    @Test
+    void aTlsPortLeavesEachChoiceToTheConfiguration() throws Exception {
+        assertEquals("6379 6380 no yes", tlsOf(start("requirepass a", "tls-port 6380", CERTIFICATE)));
+        assertEquals("6379 0 no yes", tlsOf(start("requirepass a", "tls-port 0", CERTIFICATE)));
+        ServerConfig config = start("requirepass a", "port 0", "tls-port 6379", CERTIFICATE);
+        assertEquals("0 6379 yes yes", tlsOf(config));
+        assertFalse(NodeTls.isAutomatic(config));
     }
 
     @Test

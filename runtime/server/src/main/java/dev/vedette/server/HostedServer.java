@@ -146,13 +146,7 @@ public final class HostedServer {
         log.setRole(config.master() == null ? 'M' : 'S');
         Future<Void> locked = dataDirectory.acquire(config.directory());
 
-        return MonitoringPort.open(
-                        vertx,
-                        config.getString("metrics-bind"),
-                        config.getInt("metrics-port"),
-                        store::info,
-                        store::unready,
-                        extras)
+        return MonitoringPort.open(vertx, config, log, store::info, store::unready, extras)
                 .compose(opened -> {
                     monitoring = opened;
                     return parts.start(verticle -> verticle instanceof StoreVerticle

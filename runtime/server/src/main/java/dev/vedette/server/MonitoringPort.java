@@ -4,6 +4,10 @@ import dev.vedette.metrics.InfoMetrics;
 import dev.vedette.metrics.MonitoringRoutes;
 import dev.vedette.net.KeepAlive;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.wire.tls.CertificateWatch;
+import dev.vedette.wire.tls.TlsException;
+import dev.vedette.wire.tls.VertxCertificates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -59,18 +63,50 @@ public final class MonitoringPort {
             Supplier<Future<String>> source,
             Supplier<Future<String>> unready,
             Extras extras) {
-        if (port == 0) {
+        return open(vertx, new HttpServerOptions().setHost(host).setPort(port), source, unready, extras);
+    }
+
+    /** Like the other {@code open}, at a server's {@code metrics-port}. It uses HTTPS on a node that has turned on TLS for all its ports. */
+    public static Future<@Nullable HttpServer> open(
+            Vertx vertx,
+            ServerConfig config,
+            System.Logger log,
+            Supplier<Future<String>> source,
+            Supplier<Future<String>> unready,
+            Extras extras) {
+        HttpServerOptions address = new HttpServerOptions()
+                .setHost(config.getString("metrics-bind"))
+                .setPort(config.getInt("metrics-port"));
+        if (address.getPort() != 0 && config.isDerived("tls-port")) {
+            try {
+                VertxCertificates own = VertxCertificates.read(
+                        "metrics", config.tls().own(), config.tls().caFile());
+                CertificateWatch.start(vertx, own, config.getInt("tls-auto-reload-interval"), log);
+                address.setSsl(true).setKeyCertOptions(own.keyCertOptions());
+            } catch (TlsException unusable) {
+                return Future.failedFuture(FatalConfigException.logged(String.valueOf(unusable.getMessage())));
+            }
+        }
+        return open(vertx, address, source, unready, extras);
+    }
+
+    private static Future<@Nullable HttpServer> open(
+            Vertx vertx,
+            HttpServerOptions address,
+            Supplier<Future<String>> source,
+            Supplier<Future<String>> unready,
+            Extras extras) {
+        if (address.getPort() == 0) {
             return Future.succeededFuture();
         }
         MonitoringPort endpoint = new MonitoringPort(vertx, source, extras);
         Router routes = MonitoringRoutes.of(vertx, endpoint::metrics, unready);
         extras.checks.forEach((name, check) -> MonitoringRoutes.addCheck(vertx, routes, name, check));
-        return KeepAlive.enable(vertx.createHttpServer(
-                        new HttpServerOptions().setHost(host).setPort(port)))
+        return KeepAlive.enable(vertx.createHttpServer(address))
                 .requestHandler(routes)
                 .listen()
-                .recover(cause -> Future.failedFuture(FatalConfigException.logged(
-                        "Failed listening on metrics-port " + port + " of " + host + ": " + cause.getMessage())));
+                .recover(cause -> Future.failedFuture(FatalConfigException.logged("Failed listening on metrics-port "
+                        + address.getPort() + " of " + address.getHost() + ": " + cause.getMessage())));
     }
 
     private Future<Buffer> metrics() {

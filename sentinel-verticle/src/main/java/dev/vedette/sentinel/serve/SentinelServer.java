@@ -36,7 +36,6 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,9 +194,8 @@ public final class SentinelServer {
                     acl.loginByCertificate(
                             client, PeerNames.of(channel, access.config().show("tls-auth-clients-user")));
                 } else {
-                    // A port probe closes without a handshake, which is not worth a warning.
                     log.log(
-                            handshake.cause() instanceof ClosedChannelException ? Level.DEBUG : Level.WARNING,
+                            Encryption.isAbandoned(handshake.cause()) ? Level.DEBUG : Level.WARNING,
                             "Error accepting a client connection: " + Encryption.reason(handshake.cause()) + " (addr="
                                     + peer + ")");
                     SocketOutlet.abort(socket);

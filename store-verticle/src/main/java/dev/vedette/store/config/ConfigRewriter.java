@@ -82,7 +82,7 @@ public final class ConfigRewriter {
         for (Directive directive : Directives.ALL) {
             if (config.isWithheld(directive)) {
                 rewriter.editor.remove(directive.name());
-            } else if (!config.group().provides(directive)) {
+            } else if (!config.group().provides(directive) && !config.isDerived(directive.name())) {
                 if (restarted != null && restarted.isIncluded(directive)) {
                     rewriter.rewriteIncluded(directive, config, restarted);
                 } else {

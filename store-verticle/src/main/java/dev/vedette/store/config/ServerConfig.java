@@ -55,6 +55,7 @@ public final class ServerConfig {
     private final Set<Directive> included = new HashSet<>();
     private final Set<Directive> given = new HashSet<>();
     private final Set<Directive> otherDefaults = new HashSet<>();
+    private final Map<Directive, String> derived = new HashMap<>();
     private final Map<Directive, Predicate<String>> withheld = new HashMap<>();
     private final GroupLayer group = new GroupLayer(this);
     private final Path workingDirectory;
@@ -143,6 +144,7 @@ public final class ServerConfig {
         copy.included.addAll(included);
         copy.given.addAll(given);
         copy.otherDefaults.addAll(otherDefaults);
+        copy.derived.putAll(derived);
         copy.withheld.putAll(withheld);
         copy.group.copyFrom(group);
         copy.file = file;
@@ -503,6 +505,20 @@ public final class ServerConfig {
         if (!isGiven(name)) {
             assign(name, value);
         }
+    }
+
+    /** Assigns a value that each start derives again. While the directive has it, CONFIG REWRITE leaves its line as it is. */
+    @ApiStatus.Internal
+    public void derive(String name, String value) {
+        assign(name, value);
+        derived.put(directive(name), value);
+    }
+
+    /** Returns whether the directive has the value from {@link #derive}. */
+    @ApiStatus.Internal
+    public boolean isDerived(String name) {
+        Directive directive = directive(name);
+        return derived.containsKey(directive) && derived.get(directive).equals(show(directive));
     }
 
     /**

@@ -23,7 +23,6 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.lang.System.Logger.Level;
-import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -215,10 +214,8 @@ final class Clients {
     }
 
     private void notEncrypted(String remote, Throwable failure) {
-        // A port probe closes without a handshake, which does not merit a warning.
-        boolean left = failure instanceof ClosedChannelException;
         log(
-                left ? Level.DEBUG : Level.WARNING,
+                Encryption.isAbandoned(failure) ? Level.DEBUG : Level.WARNING,
                 "Error accepting a client connection: " + Encryption.reason(failure) + " (addr=" + remote + ")");
     }
 

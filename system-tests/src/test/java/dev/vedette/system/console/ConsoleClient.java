@@ -8,6 +8,7 @@ import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.status.Reading;
 import dev.vedette.console.status.StatusReport;
+import dev.vedette.net.TrustedHosts;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import io.vertx.core.Future;
@@ -83,9 +84,13 @@ final class ConsoleClient implements AutoCloseable {
 
     /** Assesses a deployment without passwords as {@code vedette status} does, independently of the console's state. */
     Assessment status(List<String> addresses) {
-        return Future.<StatusReport>future(report -> vertx.runOnContext(
-                        _ -> Reading.take(vertx, new ConsoleOptions(), new ConsoleCertificates(null, null), addresses)
-                                .onComplete(report)))
+        return Future.<StatusReport>future(report -> vertx.runOnContext(_ -> Reading.take(
+                                vertx,
+                                new ConsoleOptions(),
+                                new ConsoleCertificates(null, null),
+                                new TrustedHosts(List.of()),
+                                addresses)
+                        .onComplete(report)))
                 .await()
                 .assessment();
     }

@@ -89,7 +89,7 @@ class ConsoleContractIT {
             assertTrue(
                     console.out()
                             .matches(
-                                    "(?s).*Web server:.*--port.*8080.*Nodes to poll:.*--tls.*Single sign-on.*--oidc-issuer.*"),
+                                    "(?s).*Nodes to poll:.*--tls.*Web server:.*--port.*8080.*Single sign-on.*--oidc-issuer.*"),
                     console.out());
         }
     }

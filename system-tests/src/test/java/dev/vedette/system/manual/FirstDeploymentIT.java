@@ -17,13 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the new user's path as printed, on five {@link Host}s behind the page's firewall rules. The notation is that of {@link
+ * Runs the new user's path and the production recipe as printed, on {@link Host}s behind the page's firewall rules. The notation is that of {@link
  * ManualCommandsIT}, with a host's name before each prompt. The "new version" of the upgrade is this build under another path.
  */
 @CpuHeavy
 class FirstDeploymentIT {
-
-    private static final Path PAGE = Page.ROOT.resolve("docs/getting-started/first-deployment.md");
 
     @TempDir
     Path directory;
@@ -38,8 +36,28 @@ class FirstDeploymentIT {
     @Test
     @Needs({Need.NAMESPACES, Need.BASH, Need.REDIS})
     void everyCommandPrintsItsOutput() throws IOException {
-        connectHosts();
-        for (String step : String.join("\n", Page.read(PAGE).console()).split("\n(?=\\w*\\$ )", -1)) {
+        play("first-deployment", 4);
+    }
+
+    @Test
+    @Needs({Need.NAMESPACES, Need.BASH, Need.REDIS, Need.OPENSSL, Need.PROMTOOL})
+    void theProductionRecipeWorksAsPrinted() throws IOException {
+        play("production", 3);
+        // From one master port, the status finds and trusts the group's other hosts.
+        hostsOf("app")
+                .getFirst()
+                .play(new Example("vedette status 10.0.0.2:6390 --wait", List.of("Health: healthy", "...")));
+        // A node that cannot start prints the cause, although it has a logfile.
+        hostsOf("host1")
+                .getFirst()
+                .run("vedette node node.conf --bind 10.0.0.1 --peers 10.0.0.1,10.0.0.2,10.0.0.3 2>&1 >/dev/null"
+                        + " | grep -q 'Without a password'");
+    }
+
+    private void play(String name, int servers) throws IOException {
+        connectHosts(servers);
+        Page page = Page.read(Page.ROOT.resolve("docs/getting-started/" + name + ".md"));
+        for (String step : String.join("\n", page.console()).split("\n(?=\\w*\\$ )", -1)) {
             String prompt = step.substring(0, step.indexOf('$'));
             Example example = Example.parse(
                             step.substring(prompt.length()).lines().toList())
@@ -61,10 +79,10 @@ class FirstDeploymentIT {
         }
     }
 
-    private void connectHosts() throws IOException {
+    private void connectHosts(int servers) throws IOException {
         Host app = addHost("app", "10.0.0.100");
         app.run("ip link add lan up type bridge && ip address add 10.0.0.100/24 dev lan");
-        for (int number = 1; number <= 4; number++) {
+        for (int number = 1; number <= servers; number++) {
             Host host = addHost("host" + number, "10.0.0." + number);
             app.run("ip link add host%d master lan up type veth peer name eth0 netns %d".formatted(number, host.pid()));
             host.run("ip address add 10.0.0.%d/24 dev eth0 && ip link set eth0 up".formatted(number));

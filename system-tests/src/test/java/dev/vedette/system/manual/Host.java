@@ -24,7 +24,7 @@ final class Host implements AutoCloseable {
             unset REDISCLI_AUTH
             redis-cli() { command redis-cli --no-raw "$@"; }
             sudo() { "$@"; }
-            scp() { cp "$2" "../${3%:}/"; }
+            scp() { local to=${!#}; cp "${@:2:$#-2}" "../${to/://}"; }
             ip link set lo up""";
 
     private final Process shell;

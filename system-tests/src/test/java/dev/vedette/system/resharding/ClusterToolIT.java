@@ -132,7 +132,7 @@ class ClusterToolIT {
             List<Node> nodes = deployment.startClusterNodes(2, "write-quorum majority");
             Node master = nodes.getFirst();
             cluster.expect(0, "Warning: write-quorum majority needs 2 copies", "create", nodes);
-            cluster.expect(0, "its writes stop when one node fails", "status", master);
+            cluster.expect(0, "its writes stop when one node fails", "status", "--node", master);
 
             assertEquals("OK", cluster.text(master, "CONFIG", "SET", "write-quorum", "5"));
             Eventually.holds(

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code vedette backup}: downloads a snapshot, verifies it, fsyncs it, and only then gives it its final name. */
 @Command(
         name = "backup",
+        preprocessor = ConnectionOptions.ShortHelp.class,
         description = "Writes a consistent, checksummed backup of a running server. The backup is an RDB file.")
 public final class BackupCommand extends Tool {
 
@@ -49,7 +50,7 @@ public final class BackupCommand extends Tool {
 
     @Override
     protected int run(PrintWriter out) throws ToolException {
-        connection.validate();
+        connection.resolve(List.of());
         String name = arguments().matchedPositional(0).originalStringValues().getFirst(); // a path has no final slash
         if (name.endsWith("/") && !Files.isDirectory(destination)) {
             throw ToolException.usage(name + " is not a directory; create it first, or specify a file name");

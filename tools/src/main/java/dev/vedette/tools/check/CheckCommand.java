@@ -3,6 +3,7 @@ package dev.vedette.tools.check;
 import static dev.vedette.tools.disk.DurableFiles.name;
 import static dev.vedette.tools.disk.DurableFiles.parent;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Parameters;
 /** {@code vedette check}. With several paths, the exit status is the highest of them. */
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
+        preprocessor = ConnectionOptions.ShortHelp.class,
         description = {
             "Verifies backups, RDB files and append-only files, and optionally cuts a damaged AOF tail.",
             "With --source, reports what a migration from a running Redis or Valkey would leave behind.",
@@ -63,6 +65,7 @@ public final class CheckCommand extends Tool {
 
     @Option(
             names = "--source",
+            arity = "0..1",
             paramLabel = "HOST:PORT",
             description = "Inspect this server instead of files: its data, the commands that its clients have used, its"
                     + " settings and its ACL users. Downloads a snapshot to the temporary directory.")
@@ -71,32 +74,46 @@ public final class CheckCommand extends Tool {
     @Option(
             names = "--replicas",
             paramLabel = "HOST:PORT",
-            arity = "1..2",
+            arity = "0..2",
             description =
                     "Compare this master, or each master of this cluster, with its replicas. With a second address, compare"
                             + " two servers or clusters.")
-    private List<String> compared = List.of();
+    private @Nullable List<String> replicas;
 
     @Mixin
-    private final CredentialOptions access = new CredentialOptions();
+    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
     private final SecondAccessOptions secondAccess = new SecondAccessOptions();
 
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    boolean help;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Print version information and exit.")
+    boolean version;
+
     @Override
     protected int run(PrintWriter out) throws ToolException {
-        int subjects = (paths.isEmpty() ? 0 : 1) + (source == null ? 0 : 1) + (compared.isEmpty() ? 0 : 1);
+        boolean compares = arguments().hasMatchedOption("--replicas");
+        List<String> compared = Stream.ofNullable(replicas)
+                .flatMap(List::stream)
+                .filter(text -> !text.isEmpty())
+                .toList();
+        int subjects = (paths.isEmpty() ? 0 : 1) + (source == null ? 0 : 1) + (compares ? 1 : 0);
         CredentialOptions.require(subjects == 1, "specify either a PATH or --source HOST:PORT or --replicas HOST:PORT");
         CredentialOptions.require(
                 !paths.isEmpty() || (!fix && !force), "--fix and --force do not apply to --source and --replicas");
         CredentialOptions.require(
                 compared.size() == 2 || !secondAccess.isGiven(),
                 "the --second-* options need --replicas with two addresses");
-        if (!compared.isEmpty()) {
-            return compare(out);
+        if (compares) {
+            return compare(compared, out);
         }
         if (source != null) {
-            return SourceCheck.run(ConnectionOptions.parse(source, ConnectionOptions.DEFAULT_PORT), access, out);
+            return SourceCheck.run(locate(source.isEmpty() ? List.of() : List.of(source)), connection.access, out);
         }
         ServerDirectives config = settings.read();
         int status = 0;
@@ -114,12 +131,25 @@ public final class CheckCommand extends Tool {
         return status;
     }
 
-    private int compare(PrintWriter out) throws ToolException {
-        CredentialOptions.require(compared.size() <= 2, "--replicas takes one or two addresses");
-        Connector.logOnlyWarnings();
-        if (compared.size() == 1) {
-            return ReplicaCheck.run(compared.getFirst(), access, out);
+    /** Returns the server that a parameter, an option or the environment selects. */
+    private Endpoint locate(List<String> parameter) throws ToolException {
+        connection.resolveWithNodes(parameter);
+        try (Connector connector = new Connector(connection, false)) {
+            return connector.locate();
         }
+    }
+
+    private int compare(List<String> compared, PrintWriter out) throws ToolException {
+        CredentialOptions.require(compared.size() <= 2, "--replicas takes one or two addresses");
+        connection.requireTcp();
+        Connector.logOnlyWarnings();
+        CredentialOptions access = connection.access;
+        if (compared.size() < 2) {
+            Endpoint server = locate(compared);
+            return ReplicaCheck.run(server.toString(), access, out);
+        }
+        CredentialOptions.require(!connection.isGiven(), "--replicas with two addresses takes no further address");
+        connection.resolve(secondAccess.isGiven() ? compared.subList(0, 1) : compared);
         return ReplicaCheck.run(compared.getFirst(), access, compared.getLast(), secondAccess.orElse(access), out);
     }
 

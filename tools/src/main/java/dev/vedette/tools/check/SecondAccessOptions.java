@@ -39,6 +39,8 @@ final class SecondAccessOptions {
     }
 
     CredentialOptions orElse(CredentialOptions first) {
-        return isGiven() ? first.with(user, passwordFile, tls != null && tls, caFile, certificate, key) : first;
+        return isGiven()
+                ? first.with("--second-", user, passwordFile, tls != null && tls, caFile, certificate, key)
+                : first;
     }
 }

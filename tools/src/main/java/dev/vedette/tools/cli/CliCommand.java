@@ -4,6 +4,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.TerminalText;
 import dev.vedette.syntax.Words;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
@@ -105,6 +106,7 @@ public final class CliCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        ToolProcess.get().installLog("cli", "nothing");
         CliTarget target;
         try {
             target = new CliTarget(connection);
@@ -113,8 +115,10 @@ public final class CliCommand implements Callable<Integer> {
         } catch (ToolException invalid) {
             report(invalid);
             return ToolException.USAGE;
+        } catch (IOException unusable) {
+            report(unusable);
+            return FAILED;
         }
-        ToolProcess.get().installLog("cli", "nothing");
         boolean terminal = Boolean.getBoolean("vedette.terminal");
         CliSession.Options options = new CliSession.Options(
                 Objects.requireNonNullElse(raw, !terminal), terminal, resp3, followsRedirects, command.isEmpty());
@@ -149,7 +153,7 @@ public final class CliCommand implements Callable<Integer> {
         boolean succeeded = true;
         while (true) {
             if (interactive) {
-                System.out.print(session.prompt());
+                System.out.print(TerminalText.escapeLine(session.prompt()));
                 System.out.flush();
             }
             String line = readLine(System.in);
@@ -222,32 +226,20 @@ public final class CliCommand implements Callable<Integer> {
         Objects.requireNonNull(spec, "injected by picocli")
                 .commandLine()
                 .getErr()
-                .println("vedette cli: " + failure.getMessage());
+                .println(TerminalText.escape("vedette cli: " + failure.getMessage()));
     }
 
-    /** Redefines the connection options whose defaults or meaning differ from the other tools'. Keeps the order of the help. */
+    /** Gives {@code --timeout} the meaning that it has in redis-cli. */
     static final class OwnDefaults implements CommandLine.IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec cli) {
-            for (OptionSpec option : List.copyOf(cli.options())) {
-                OptionSpec.Builder own = option.toBuilder();
-                switch (option.longestName()) {
-                    case "--timeout" ->
-                        own.names("-t", "--timeout")
-                                .defaultValue("10")
-                                .description("Time limit for connecting. Default: 10");
-                    case "--sentinel" -> own.description("Find the master through these sentinels.");
-                    case "--master-name" -> own.description("Its name there. Default: mymaster");
-                    case "--sentinel-password" ->
-                        own.description("Password on the sentinels. Default: the server's, if they require one");
-                    case "--user" -> own.description("ACL user.");
-                    case "--cacert" -> own.description("CA certificates (PEM). Default: the system's");
-                    case "--key" -> own.description("Its private key (PEM). If it is encrypted, set VEDETTE_KEY_PASS.");
-                    default -> {}
-                }
-                cli.remove(option).addOption(own.build());
-            }
-            return cli;
+            OptionSpec timeout = cli.findOption("--timeout");
+            return cli.remove(timeout)
+                    .addOption(timeout.toBuilder()
+                            .names("-t", "--timeout")
+                            .defaultValue("10")
+                            .description("Time limit for connecting. Default: 10")
+                            .build());
         }
     }
 }

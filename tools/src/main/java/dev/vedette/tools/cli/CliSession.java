@@ -4,6 +4,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Redirect;
 import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.TerminalText;
 import dev.vedette.tools.connection.CliConnection;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -19,10 +20,10 @@ final class CliSession {
 
     /**
      * @param raw print bare values
-     * @param showsPushes print RESP3 pushes other than pub/sub messages
+     * @param terminal print RESP3 pushes other than pub/sub messages, and escape control characters unless the format is raw
      * @param showsRedirects print a line for each redirection that is followed
      */
-    record Options(boolean raw, boolean showsPushes, boolean resp3, boolean followsRedirects, boolean showsRedirects) {}
+    record Options(boolean raw, boolean terminal, boolean resp3, boolean followsRedirects, boolean showsRedirects) {}
 
     /** Commands whose reply is a text for people, which is printed as it is in both formats. */
     private static final Pattern TEXT_REPLY = Pattern.compile(
@@ -61,7 +62,7 @@ final class CliSession {
         CliConnection current = connection;
         return current != null && (current.isOpen() || databaseAfterExec != null)
                 ? current
-                : use(selected == null ? target.connect() : target.connect(selected));
+                : use(selected == null ? target.connect() : target.connectOnRequest(selected));
     }
 
     /** Switches to another server. If that fails, later commands try it again and never reach the previous server. */
@@ -238,7 +239,7 @@ final class CliSession {
             if (isMessage ? reply.textAt(0).equals(name) && --unconfirmed == 0 : !reply.isPush()) {
                 return reply;
             }
-            if (isMessage || isSubscribed() || options.showsPushes()) {
+            if (isMessage || isSubscribed() || options.terminal()) {
                 print(reply);
             }
         }
@@ -249,7 +250,8 @@ final class CliSession {
     }
 
     private void write(String text) throws IOException {
-        out.writeBytes(ByteText.bytes(text));
+        boolean escapes = options.terminal() && !options.raw();
+        out.writeBytes(ByteText.bytes(escapes ? ByteText.encode(TerminalText.escape(ByteText.decode(text))) : text));
         // The reader of a pipe may have exited, which would otherwise leave a subscriber running for ever.
         if (out.checkError()) {
             throw new IOException("cannot write to standard output");

@@ -2,72 +2,65 @@ package dev.vedette.tools.cli;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CliConnection;
 import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.SentinelLookup;
-import dev.vedette.wire.tls.BlockingTls;
-import dev.vedette.wire.tls.Encryption;
-import dev.vedette.wire.tls.TlsException;
-import dev.vedette.wire.tls.TlsSettings.Identity;
+import dev.vedette.tools.connection.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Opens authenticated connections to the server that the options select. */
 final class CliTarget {
 
     private final ConnectionOptions options;
-    private final List<Endpoint> sentinels;
-    private final String masterName;
-    private final Login serverLogin;
-    private final Login sentinelLogin;
-    private final @Nullable Identity identity;
+    private final Login login;
+    private final Transport transport;
+    private final Duration timeout;
+    private final @Nullable SentinelLookup lookup;
+    private final @Nullable Endpoint server;
 
-    /** Validates the options and reads the password files. */
-    CliTarget(ConnectionOptions options) throws ToolException {
-        options.validateExceptMasterName();
+    /** False after the user has switched to a host for which the login is not meant. */
+    private boolean logsIn = true;
+
+    /** Validates the options and reads the password files. Throws an IOException for unusable TLS files. */
+    CliTarget(ConnectionOptions options) throws ToolException, IOException {
+        options.resolve(List.of());
         this.options = options;
-        sentinels = options.sentinels();
-        masterName = options.masterNameOr("mymaster");
-        serverLogin = options.access.serverLogin();
-        sentinelLogin = options.sentinelLogin();
-        identity = options.access.identity(System.getenv("VEDETTE_KEY_PASS"));
+        login = options.access.serverLogin();
+        timeout = Duration.ofSeconds(options.access.timeoutSeconds());
+        try {
+            transport = Transport.of(options.access);
+        } catch (ToolException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        }
+        lookup = options.sentinels().isEmpty() ? null : SentinelLookup.of(options, login, transport, timeout);
+        server = lookup == null ? options.endpoint() : null;
     }
 
     /** Connects to the selected server. With sentinels, each call looks up the current master. */
     CliConnection connect() throws IOException {
-        if (sentinels.isEmpty()) {
-            return connect(
-                    options.endpoint() instanceof Endpoint.Unix(Path socket)
-                            ? new Endpoint.Unix(socket.toAbsolutePath())
-                            : options.endpoint());
-        }
-        return new SentinelLookup(sentinels, masterName, List.of(sentinelLogin, serverLogin), tls(), timeout())
-                .openMaster(serverLogin, timeout());
+        return switch (server) {
+            case null -> Objects.requireNonNull(lookup).openMaster(login, timeout);
+            case Endpoint.Unix(Path socket) -> connect(new Endpoint.Unix(socket.toAbsolutePath()));
+            case Endpoint.Tcp tcp -> connect(tcp);
+        };
+    }
+
+    /** Connects to a server that the user has named in a {@code connect} line. */
+    CliConnection connectOnRequest(Endpoint endpoint) throws IOException {
+        logsIn = options.hasOwnPassword() || options.mayInheritLogin(List.of(endpoint.toString()));
+        return connect(endpoint);
     }
 
     /** Connects to the given server, with the credentials and TLS settings of the options. */
     CliConnection connect(Endpoint endpoint) throws IOException {
-        CliConnection connection = new CliConnection(endpoint, tls(), timeout());
-        connection.login(serverLogin);
+        CliConnection connection = new CliConnection(endpoint, transport, timeout);
+        connection.login(logsIn ? login : Login.NONE);
         return connection;
-    }
-
-    private Duration timeout() {
-        return Duration.ofSeconds(options.access.timeoutSeconds());
-    }
-
-    private RawConnection.@Nullable Tls tls() throws IOException {
-        try {
-            return options.access.usesTls()
-                    ? BlockingTls.of(Encryption.ofClient(options.access.caFile(), identity))::handshake
-                    : null;
-        } catch (TlsException invalid) {
-            throw new IOException(options.access.explainTls("cannot set up TLS: " + invalid.getMessage()), invalid);
-        }
     }
 }

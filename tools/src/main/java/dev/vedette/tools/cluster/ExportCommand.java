@@ -59,7 +59,8 @@ final class ExportCommand extends SeededTool {
     @Override
     int run(ServerConnections nodes, PrintWriter out) throws ToolException {
         Side cluster = new Side(nodes, seed(), access);
-        CredentialOptions otherAccess = access.with(toUser, toPasswordFile, toTls, toCaFile, toCertificate, toKey);
+        CredentialOptions otherAccess =
+                access.with("--to-", toUser, toPasswordFile, toTls, toCaFile, toCertificate, toKey);
         try (ServerConnections others = new ServerConnections(otherAccess, out)) {
             Side other = new Side(others, ConnectionOptions.parse(to), otherAccess);
             new Pipeline(this, options, out).requiringClusterMode(cluster).move(cluster, other, live, Summary.EXPORT);

@@ -35,7 +35,8 @@ public final class ProgressBar {
         String line = String.format(
                 Locale.ROOT, "[%s%s] %3d%%  %s", "#".repeat(filled), "-".repeat(WIDTH - filled), percent, detail);
         if (terminal) {
-            out.print("\r" + line + " ".repeat(Math.max(0, shownLength - line.length())));
+            EscapingWriter.unescaped(out).print('\r');
+            out.print(line + " ".repeat(Math.max(0, shownLength - line.length())));
             shownLength = line.length();
         } else if (percent / 10 > shownTenths) {
             shownTenths = percent / 10;

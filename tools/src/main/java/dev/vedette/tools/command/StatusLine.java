@@ -1,6 +1,7 @@
 package dev.vedette.tools.command;
 
 import dev.vedette.socket.RawConnection;
+import dev.vedette.syntax.TerminalText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
@@ -78,7 +79,7 @@ public final class StatusLine implements AutoCloseable {
                         text.read() + ", " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) + " s";
                 synchronized (SCREEN) {
                     if (closed.getCount() > 0) {
-                        draw(line);
+                        draw(TerminalText.escapeLine(line));
                     }
                 }
             }

@@ -1,5 +1,6 @@
 package dev.vedette.tools.command;
 
+import dev.vedette.syntax.TerminalText;
 import dev.vedette.topology.SlotSet;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -17,7 +18,10 @@ public final class Table {
 
     /** Adds a row, which may have fewer cells than there are headings. */
     public void add(Object... cells) {
-        rows.add(Stream.of(cells).map(String::valueOf).toList());
+        rows.add(Stream.of(cells)
+                .map(String::valueOf)
+                .map(TerminalText::escapeLine)
+                .toList());
     }
 
     public void print(PrintWriter out) {

@@ -42,7 +42,7 @@ public abstract class Tool implements Callable<Integer> {
         StatusLine.drawOn(spec().commandLine().getErr());
         try {
             requireFileNames();
-            return run(spec().commandLine().getOut());
+            return run(new EscapingWriter(spec().commandLine().getOut()));
         } catch (ToolException failure) {
             return report(failure);
         } catch (OutOfMemoryError full) {
@@ -63,7 +63,7 @@ public abstract class Tool implements Callable<Integer> {
 
     /** Prints the failure to standard error and returns its exit status. */
     public final int report(ToolException failure) {
-        spec().commandLine().getErr().println("vedette " + commandName() + ": " + failure.getMessage());
+        err().println("vedette " + commandName() + ": " + failure.getMessage());
         return failure.status();
     }
 
@@ -72,8 +72,13 @@ public abstract class Tool implements Callable<Integer> {
         out.println(text);
         // picocli's writer does not see the errors of System.out, which swallows them.
         if (out.checkError() || System.out.checkError()) {
-            spec().commandLine().getErr().println(text);
+            err().println(text);
         }
+    }
+
+    /** Returns standard error. */
+    protected final PrintWriter err() {
+        return new EscapingWriter(spec().commandLine().getErr());
     }
 
     /** Returns the command's name as typed after {@code vedette}. */

@@ -2,14 +2,12 @@ package dev.vedette.tools.connection;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
-import dev.vedette.net.HostNames;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A connection to one server or sentinel that needs no Vert.x, for the CLI and lookups. Its failures name the address. */
 public final class CliConnection implements AutoCloseable {
@@ -25,18 +23,12 @@ public final class CliConnection implements AutoCloseable {
     private long repliedNanos = System.nanoTime();
 
     /** Connects. The timeout also applies to replies, until {@link #endSetup}. */
-    public CliConnection(Endpoint endpoint, RawConnection.@Nullable Tls tls, Duration setupTimeout) throws IOException {
+    public CliConnection(Endpoint endpoint, Transport transport, Duration setupTimeout) throws IOException {
         this.endpoint = endpoint;
         this.setupTimeout = setupTimeout;
         try {
-            socket = switch (endpoint) {
-                case Endpoint.Unix unix -> RawConnection.unix(unix.path(), setupTimeout);
-                case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls, setupTimeout);
-            };
+            socket = transport.open(endpoint, setupTimeout);
         } catch (IOException failure) {
-            if (endpoint instanceof Endpoint.Tcp tcp) {
-                HostNames.SHARED.suspect(tcp.host());
-            }
             throw new IOException("cannot connect to " + named(failure).getMessage(), failure);
         }
     }

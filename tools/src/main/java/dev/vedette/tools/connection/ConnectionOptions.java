@@ -3,35 +3,39 @@ package dev.vedette.tools.connection;
 import static dev.vedette.tools.connection.CredentialOptions.require;
 
 import dev.vedette.client.Endpoint;
-import dev.vedette.client.Login;
+import dev.vedette.net.HostPort;
 import dev.vedette.tools.command.ToolException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Stack;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The options that select a server and specify credentials. Names follow redis-cli where it has the option. */
-public final class ConnectionOptions {
+/** Adds redis-cli's spellings of an address, for the commands that have no port of their own. */
+public final class ConnectionOptions extends DeploymentOptions {
 
-    public static final int DEFAULT_PORT = 6379;
-    static final int DEFAULT_SENTINEL_PORT = 26379;
+    public static final String LOCALHOST = "127.0.0.1";
+
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
 
     @Option(
             names = {"-h", "--host"},
             paramLabel = "HOST",
-            description = "Server host. Default: 127.0.0.1")
+            description = "The host of --node, as in redis-cli.")
     private @Nullable String host;
 
     @Option(
             names = {"-p", "--port"},
             paramLabel = "PORT",
-            description = "Server port. Default: 6379")
+            description = "Its port.")
     private @Nullable Integer port;
 
     @Option(
@@ -40,44 +44,71 @@ public final class ConnectionOptions {
             description = "Unix socket, instead of host and port.")
     private @Nullable Path socket;
 
-    @Option(
-            names = "--sentinel",
-            paramLabel = "HOST:PORT",
-            split = ",",
-            description = "Find the master through these sentinels. Needs --master-name.")
-    List<String> sentinels = List.of();
-
-    @Option(
-            names = "--master-name",
-            paramLabel = "NAME",
-            description = "The name under which the sentinels monitor it.")
-    @Nullable
-    String masterName;
-
-    @Option(names = "--sentinel-user", paramLabel = "USER", description = "ACL user on the sentinels.")
-    private @Nullable String sentinelUser;
-
-    @Option(names = "--sentinel-password", paramLabel = "PASSWORD", description = "Password on the sentinels.")
-    private @Nullable String sentinelPassword;
-
-    @Option(names = "--sentinel-password-file", paramLabel = "FILE", description = "File with that password.")
-    private @Nullable Path sentinelPasswordFile;
-
-    @Mixin
-    public final CredentialOptions access;
-
     /** Creates the options for picocli to fill. */
-    public ConnectionOptions() {
-        this(new CredentialOptions());
-    }
+    public ConnectionOptions() {}
 
     ConnectionOptions(CredentialOptions access) {
-        this.access = access;
+        super(access);
     }
 
-    /** Returns whether an option selects the server, instead of the default address. */
+    /** Makes {@code -h} without a host show the help. */
+    public static final class ShortHelp implements CommandLine.IParameterPreprocessor {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli's signature
+        public boolean preprocess(
+                Stack<String> arguments,
+                CommandSpec command,
+                CommandLine.Model.ArgSpec option,
+                Map<String, Object> info) {
+            if (arguments.indexOf("-h") == 0) {
+                arguments.set(0, "--help");
+            }
+            return false;
+        }
+    }
+
+    @Override
     public boolean isGiven() {
-        return host != null || port != null || socket != null || masterName != null || !sentinels.isEmpty();
+        return super.isGiven() || host != null || port != null || socket != null;
+    }
+
+    @Override
+    public void resolve(Environment variables, List<String> operands) throws ToolException {
+        long kinds = Stream.of(host != null || port != null, socket != null, !nodes.isEmpty(), !sentinels.isEmpty())
+                .filter(given -> given)
+                .count();
+        require(kinds <= 1, "use only one of --node, --host/--port, --socket and --sentinel");
+        require(port == null || (port > 0 && port <= 65535), "--port must be between 1 and 65535");
+        require(!access.tls || socket == null, "a Unix socket does not use TLS");
+        if (host != null || port != null) {
+            String name = Objects.requireNonNullElse(host, LOCALHOST);
+            name = HostPort.isIp(name) && name.contains(":") && !name.startsWith("[") ? "[" + name + "]" : name;
+            nodes = List.of(port == null ? name : name + ":" + port);
+        }
+        boolean namesMaster = masterName != null;
+        super.resolve(variables, socket == null ? operands : List.of(LOCALHOST));
+        require(!namesMaster || !sentinels.isEmpty(), "--master-name needs --sentinel");
+    }
+
+    /** Like {@link #resolve(List)}, for a command that also takes {@code --node} as a parameter. */
+    public void resolveWithNodes(List<String> parameters) throws ToolException {
+        resolveWithNodes(Environment.ofProcess(), parameters);
+    }
+
+    public void resolveWithNodes(Environment variables, List<String> parameters) throws ToolException {
+        require(parameters.isEmpty() || !isGiven(), "specify the address either as a parameter or with an option");
+        nodes = parameters.isEmpty() ? nodes : parameters;
+        resolve(variables, List.of());
+    }
+
+    @Override
+    boolean allowsTls() {
+        return socket == null;
+    }
+
+    /** Throws if the options select a Unix socket, through which the other servers cannot be reached. */
+    public void requireTcp() throws ToolException {
+        require(socket == null, "this command needs a TCP address, not --socket");
     }
 
     /** Parses HOST, HOST:PORT or [IPv6]:PORT. */
@@ -99,7 +130,7 @@ public final class ConnectionOptions {
         return parse(addresses, DEFAULT_PORT);
     }
 
-    private static List<Endpoint> parse(List<String> addresses, int defaultPort) throws ToolException {
+    static List<Endpoint> parse(List<String> addresses, int defaultPort) throws ToolException {
         List<Endpoint> parsed = new ArrayList<>();
         for (String address : addresses) {
             parsed.add(parse(address, defaultPort));
@@ -107,38 +138,19 @@ public final class ConnectionOptions {
         return parsed;
     }
 
-    public List<Endpoint> sentinels() throws ToolException {
-        return parse(sentinels, DEFAULT_SENTINEL_PORT);
-    }
-
-    public String masterNameOr(String fallback) {
-        return Objects.requireNonNullElse(masterName, fallback);
-    }
-
-    /** Throws if the options contradict each other. */
-    public void validate() throws ToolException {
-        validateExceptMasterName();
-        require(sentinels.isEmpty() == (masterName == null), "--sentinel and --master-name must be used together");
-    }
-
-    /** Like {@link #validate}, for a command that has a default master name. */
-    public void validateExceptMasterName() throws ToolException {
-        int targets = (host != null || port != null ? 1 : 0) + (socket != null ? 1 : 0) + (sentinels.isEmpty() ? 0 : 1);
-        require(targets <= 1, "use only one of --host/--port, --socket and --sentinel");
-        require(port == null || (port > 0 && port <= 65535), "--port must be between 1 and 65535");
-        access.validate();
-        require(!access.tls || socket == null, "a Unix socket does not use TLS");
-    }
-
-    public Login sentinelLogin() throws ToolException {
-        return CredentialOptions.login(sentinelUser, sentinelPassword, sentinelPasswordFile);
-    }
-
-    /** Returns the server that the options select without a sentinel. */
-    public Endpoint endpoint() {
+    /** Returns the servers that the options select without a sentinel. */
+    public List<Endpoint> endpoints(int defaultPort) throws ToolException {
         return socket != null
-                ? new Endpoint.Unix(socket)
-                : Endpoint.of(
-                        Objects.requireNonNullElse(host, "127.0.0.1"), Objects.requireNonNullElse(port, DEFAULT_PORT));
+                ? List.of(new Endpoint.Unix(socket))
+                : parse(nodes.isEmpty() ? List.of(LOCALHOST) : nodes, defaultPort);
+    }
+
+    /** Returns the server for a command that reads or writes the data of exactly one. */
+    public Endpoint endpoint() throws ToolException {
+        require(
+                nodes.size() <= 1,
+                "this command needs one server, not " + String.join(", ", nodes)
+                        + "; name one, or find the master with --sentinel");
+        return endpoints(DEFAULT_PORT).getFirst();
     }
 }

@@ -7,13 +7,10 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.client.ReplyLimits;
 import dev.vedette.client.topology.SentinelEntry;
-import dev.vedette.net.HostNames;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.host.ToolProcess;
-import dev.vedette.wire.tls.BlockingTls;
-import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,7 +35,7 @@ public final class Connector implements AutoCloseable {
     private static final int SENTINEL_MILLIS_MAX = 10_000;
 
     private final ConnectionOptions options;
-    private final @Nullable Encryption encryption;
+    private final Transport transport;
     private final Set<RawConnection> streams = ConcurrentHashMap.newKeySet();
     private final Map<Endpoint, ReadBudget> budgets = new ConcurrentHashMap<>();
 
@@ -51,13 +48,14 @@ public final class Connector implements AutoCloseable {
         this(new ConnectionOptions(access), false);
     }
 
+    /** The options must have been resolved. */
     public Connector(ConnectionOptions options, boolean ownsLog) throws ToolException {
-        options.validate();
+        options.access.validate();
         if (ownsLog) {
             logOnlyWarnings();
         }
         this.options = options;
-        this.encryption = options.access.encryption();
+        this.transport = Transport.of(options.access);
     }
 
     /** Installs a process log that drops the libraries' informational lines, and returns it. */
@@ -76,7 +74,42 @@ public final class Connector implements AutoCloseable {
 
     /** Like {@link #open(Endpoint)}, with an upper bound on the configured timeout. */
     public BlockingConnection open(Endpoint server, long timeoutMillisMax) throws ToolException {
-        Login login = options.access.serverLogin();
+        return open(server, options.access.serverLogin(), timeoutMillisMax);
+    }
+
+    /** Connects to the first of these sentinels that accepts. */
+    public BlockingConnection openSentinel(List<Endpoint> sentinels) throws ToolException {
+        Login own = options.ownSentinelLogin();
+        Login servers = options.access.serverLogin();
+        return openAny(sentinels, own.equals(Login.NONE) ? servers : options.sentinelLogin(servers));
+    }
+
+    /** Returns the first of these servers that accepts a connection. A single one is not tried. */
+    public Endpoint reachable(List<Endpoint> servers) throws ToolException {
+        if (servers.size() == 1) {
+            return servers.getFirst();
+        }
+        try (BlockingConnection connection = openAny(servers, options.access.serverLogin())) {
+            return connection.endpoint();
+        }
+    }
+
+    private BlockingConnection openAny(List<Endpoint> servers, Login login) throws ToolException {
+        try {
+            return open(servers.getFirst(), login, Long.MAX_VALUE);
+        } catch (ToolException first) {
+            if (servers.size() == 1) {
+                throw first;
+            }
+            try {
+                return openAny(servers.subList(1, servers.size()), login);
+            } catch (ToolException rest) {
+                throw rest.withMessage(first.getMessage() + "; " + rest.getMessage());
+            }
+        }
+    }
+
+    private BlockingConnection open(Endpoint server, Login login, long timeoutMillisMax) throws ToolException {
         try {
             return BlockingConnection.open(client(), server, login, Math.min(timeoutMillis(), timeoutMillisMax));
         } catch (IOException failure) {
@@ -111,6 +144,13 @@ public final class Connector implements AutoCloseable {
         }
     }
 
+    /** Returns the advice to append if this server closes connections without a reply. */
+    String explainEarlyEnd(Endpoint server) {
+        return transport.encryption() == null && server instanceof Endpoint.Tcp
+                ? transport.flag().missing()
+                : " (check the port and the TLS options)";
+    }
+
     /** A server with too many clients also replies to AUTH with an error. */
     private static ToolException loginFailure(String message, IOException rejection) {
         return ErrorKind.mayPass(String.valueOf(rejection.getMessage()))
@@ -138,14 +178,8 @@ public final class Connector implements AutoCloseable {
 
     private RawConnection connectRaw(Endpoint server, Duration timeout) throws IOException {
         try {
-            return switch (server) {
-                case Endpoint.Unix unix -> RawConnection.unix(unix.path(), timeout);
-                case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls(), timeout);
-            };
+            return transport.open(server, timeout);
         } catch (IOException failure) {
-            if (server instanceof Endpoint.Tcp tcp) {
-                HostNames.SHARED.suspect(tcp.host());
-            }
             throw failure instanceof SocketTimeoutException ? new IOException("timed out", failure) : failure;
         }
     }
@@ -164,12 +198,11 @@ public final class Connector implements AutoCloseable {
 
     /** Returns the selected server, or the master that the sentinels report. */
     public Endpoint locate() throws ToolException {
-        String name = options.masterName;
-        if (name == null) {
+        if (options.sentinels.isEmpty()) {
             return options.endpoint();
         }
         try (CliConnection master =
-                lookup(name).openMaster(options.access.serverLogin(), Duration.ofMillis(timeoutMillis()))) {
+                lookup().openMaster(options.access.serverLogin(), Duration.ofMillis(timeoutMillis()))) {
             return master.endpoint();
         } catch (IOException failure) {
             throw ToolException.failed(String.valueOf(failure.getMessage()));
@@ -184,21 +217,15 @@ public final class Connector implements AutoCloseable {
     /** Returns the replicas that the sentinels know, or nothing if the master is not selected through sentinels. */
     public List<SentinelEntry> monitoredReplicas() throws ToolException {
         try {
-            return options.masterName == null
-                    ? List.of()
-                    : lookup(options.masterName).view().replicas();
+            return options.sentinels.isEmpty() ? List.of() : lookup().view().replicas();
         } catch (IOException failure) {
             throw ToolException.failed(String.valueOf(failure.getMessage()));
         }
     }
 
-    private SentinelLookup lookup(String name) throws ToolException {
+    private SentinelLookup lookup() throws ToolException {
         Duration timeout = Duration.ofMillis(Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX));
-        return new SentinelLookup(options.sentinels(), name, List.of(options.sentinelLogin()), tls(), timeout);
-    }
-
-    private RawConnection.@Nullable Tls tls() {
-        return encryption == null ? null : BlockingTls.of(encryption)::handshake;
+        return SentinelLookup.of(options, options.access.serverLogin(), transport, timeout);
     }
 
     private long timeoutMillis() {
@@ -217,7 +244,8 @@ public final class Connector implements AutoCloseable {
             client = new Client(
                     vertx(),
                     ClientOptions.connectingWithin(CONNECT_MILLIS)
-                            .withEncryption(() -> encryption)
+                            .withEncryption(transport::encryption)
+                            .withTlsOption(transport.flag())
                             .withLimits(LIMITS));
         }
         return client;

@@ -1,6 +1,9 @@
 package dev.vedette.tools.connection;
 
 import dev.vedette.client.Login;
+import dev.vedette.client.TlsOption;
+import dev.vedette.net.ToolVariables;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.SecretFile;
 import dev.vedette.syntax.UnreadableTextException;
 import dev.vedette.tools.command.ToolException;
@@ -12,16 +15,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The credentials, TLS settings and timeout for connecting to a server. Names follow redis-cli. */
+/** The credentials, TLS settings and timeout for connecting to a server. Names follow redis-cli. {@link DeploymentOptions} adds the environment. */
 public final class CredentialOptions {
 
-    @Option(
-            names = "--user",
-            paramLabel = "USER",
-            description = "ACL user. A backup needs SYNC or PSYNC, and REPLCONF.")
+    @Option(names = "--user", paramLabel = "USER", description = "ACL user. Variable: VEDETTE_USER")
     private @Nullable String user;
 
     @Option(
@@ -31,22 +33,40 @@ public final class CredentialOptions {
                     + " variable REDISCLI_AUTH.")
     private @Nullable String password;
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password.")
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "File whose first line is the password. Variable: VEDETTE_PASSWORD_FILE")
     private @Nullable Path passwordFile;
 
-    @Option(names = "--tls", description = "Connect over TLS, and check that the certificate names the host.")
+    @Option(
+            names = "--tls",
+            description = "Connect over TLS, and check that the certificate names the host. Variable: VEDETTE_TLS")
     boolean tls;
 
-    @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: the system's")
+    @Option(names = "--no-tls", description = "Do not use TLS, whatever the environment says.")
+    private boolean noTls;
+
+    @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
+            description = "CA certificates (PEM). Default: the system's. Variable: VEDETTE_CACERT")
     private @Nullable Path caFile;
 
-    @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate (PEM).")
+    @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate (PEM). Variable: VEDETTE_CERT")
     private @Nullable Path certificate;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "Private key of the client certificate (PEM).")
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Private key of the client certificate (PEM). Variable: VEDETTE_KEY")
     private @Nullable Path key;
 
-    @Option(names = "--key-password-file", paramLabel = "FILE", description = "File with the password of that key.")
+    @Option(
+            names = "--key-password-file",
+            paramLabel = "FILE",
+            description =
+                    "File with the password of that key. Variable: VEDETTE_KEY_PASSWORD_FILE, or VEDETTE_KEY_PASS with the password")
     private @Nullable Path keyPasswordFile;
 
     @Option(
@@ -55,7 +75,12 @@ public final class CredentialOptions {
             description = "Give up when no data arrives for this long. Default: ${DEFAULT-VALUE}")
     int timeoutSeconds = 60;
 
-    private boolean inheritsPassword = true;
+    /** The variables that apply to this deployment. */
+    private Environment inherited = Environment.NONE;
+
+    private @Nullable String inheritedPassword;
+    private @Nullable String keyPassword;
+    private TlsOption tlsOption = TlsOption.MAIN;
     private @Nullable Encryption loadedEncryption;
 
     /** Returns options for a program that has loaded its credentials and TLS files. An empty string means none. */
@@ -63,14 +88,49 @@ public final class CredentialOptions {
         CredentialOptions options = new CredentialOptions();
         options.user = user.isEmpty() ? null : user;
         options.password = password.isEmpty() ? null : password;
-        options.inheritsPassword = false;
         options.tls = encryption != null;
         options.loadedEncryption = encryption;
         return options;
     }
 
-    /** Returns options with the same timeout but other credentials and TLS settings. They ignore REDISCLI_AUTH. */
+    /** Takes the values that no flag gives from the environment. */
+    void inherit(Environment environment, boolean allowsTls) throws ToolException {
+        inherited = environment;
+        user = environment.or(user, ToolVariables.USER);
+        if (password == null) {
+            passwordFile = environment.orFile(passwordFile, ToolVariables.PASSWORD_FILE);
+            inheritedPassword = passwordFile == null ? environment.text(ToolVariables.PASSWORD) : null;
+        }
+        require(!tls || !noTls, "use only one of --tls and --no-tls");
+        tls = tls || (allowsTls && !noTls && environment.usesTls());
+        if (tls) {
+            caFile = environment.orFile(caFile, ToolVariables.CACERT);
+            certificate = environment.orFile(certificate, ToolVariables.CERT);
+            key = environment.orFile(key, ToolVariables.KEY);
+            keyPasswordFile = environment.orFile(keyPasswordFile, ToolVariables.KEY_PASSWORD_FILE);
+            keyPassword = environment.text(ToolVariables.KEY_PASSWORD);
+        }
+    }
+
+    /** Sets {@code --tls} and its files, but not the key's password. */
+    public void useTls(@Nullable Path authorities, TlsSettings.Identity client) {
+        tls = true;
+        caFile = authorities;
+        certificate = client.certificate();
+        key = client.key();
+    }
+
+    boolean hasPassword() {
+        return password != null || passwordFile != null;
+    }
+
+    /**
+     * Returns options for a second deployment, with the same timeout. They take nothing from the environment.
+     *
+     * @param prefix the start of its flags, such as {@code --from-}
+     */
     public CredentialOptions with(
+            String prefix,
             @Nullable String otherUser,
             @Nullable Path otherPasswordFile,
             boolean otherTls,
@@ -80,7 +140,7 @@ public final class CredentialOptions {
         CredentialOptions other = new CredentialOptions();
         other.user = otherUser;
         other.passwordFile = otherPasswordFile;
-        other.inheritsPassword = false;
+        other.tlsOption = new TlsOption(prefix + "tls", "omit " + prefix + "tls");
         other.tls = otherTls;
         other.caFile = otherCaFile;
         other.certificate = otherCertificate;
@@ -106,9 +166,17 @@ public final class CredentialOptions {
         return arguments;
     }
 
-    /** Returns whether a command with these {@link #arguments} would send a REDISCLI_AUTH that is meant for another server. */
-    public boolean wouldInheritForeignPassword() {
-        return !inheritsPassword && passwordFile == null && System.getenv().containsKey("REDISCLI_AUTH");
+    /** Returns the assignments that keep a shell command with these {@link #arguments} from inheriting the settings of another deployment. */
+    public String shellAssignments(Environment environment) {
+        // The arguments cannot express the passwords that these supply. After --password, the operator sets
+        // REDISCLI_AUTH.
+        Stream<String> unmeant = Stream.of(
+                        ToolVariables.PASSWORD, ToolVariables.SENTINEL_USER, ToolVariables.SENTINEL_PASSWORD_FILE)
+                .filter(name -> !inherited.has(name) && !(name.equals(ToolVariables.PASSWORD) && hasPassword()));
+        return Stream.concat(Environment.IN_ARGUMENTS.stream(), unmeant)
+                .filter(environment::has)
+                .map(name -> name + "= ")
+                .collect(Collectors.joining());
     }
 
     private static Optional<Path> absolute(@Nullable Path file) {
@@ -126,7 +194,9 @@ public final class CredentialOptions {
     /** Throws if the options contradict each other. */
     public void validate() throws ToolException {
         require(timeoutSeconds > 0, "--timeout must be positive");
-        require(tls || (caFile == null && certificate == null), "--cacert and --cert need --tls");
+        require(
+                tls || (caFile == null && certificate == null),
+                "CA and client certificates need " + tlsOption.enable());
         require((certificate == null) == (key == null), "--cert and --key must be used together");
     }
 
@@ -141,9 +211,7 @@ public final class CredentialOptions {
     }
 
     public Login serverLogin() throws ToolException {
-        Login given = login(user, password, passwordFile);
-        String inherited = inheritsPassword ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : "";
-        return given.password() != null || inherited.isEmpty() ? given : Login.ofText(user, inherited);
+        return login(user, password != null ? password : inheritedPassword, passwordFile);
     }
 
     /** Returns the credentials with the password from the argument or the file. A rejection then names any flaw of the file. */
@@ -182,13 +250,17 @@ public final class CredentialOptions {
         return caFile;
     }
 
-    /** Returns the client certificate, or null. The password applies to its key unless a file specifies another. */
-    public TlsSettings.@Nullable Identity identity(@Nullable String defaultKeyPassword) throws ToolException {
+    /** Returns the client certificate, or null. Its password has one byte per char. */
+    public TlsSettings.@Nullable Identity identity() throws ToolException {
         if (certificate == null) {
             return null;
         }
-        return new TlsSettings.Identity(
-                certificate, key, keyPasswordFile == null ? defaultKeyPassword : secret(null, keyPasswordFile));
+        String secret = keyPasswordFile == null ? keyPassword : secret(null, keyPasswordFile);
+        return new TlsSettings.Identity(certificate, key, secret == null ? null : ByteText.encode(secret));
+    }
+
+    TlsOption tlsOption() {
+        return tlsOption;
     }
 
     /** Returns null without {@code --tls}. */
@@ -197,7 +269,7 @@ public final class CredentialOptions {
             return loadedEncryption;
         }
         try {
-            return Encryption.ofClient(caFile, identity(null)).reloadOnConnect(null);
+            return Encryption.ofClient(caFile, identity()).reloadOnConnect(null);
         } catch (TlsException invalid) {
             ToolException failure = ToolException.failed("cannot set up TLS", invalid);
             throw failure.withMessage(explainTls(String.valueOf(failure.getMessage())));

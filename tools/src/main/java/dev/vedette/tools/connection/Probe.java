@@ -157,7 +157,7 @@ public final class Probe implements AutoCloseable {
     private boolean isServing() throws ToolException {
         Reply pong = exchange(List.of("PING"));
         if (pong == null) {
-            throw ToolException.failed(server + " closes every connection (check the port and the TLS options)");
+            throw ToolException.failed(server + " closes every connection" + connector.explainEarlyEnd(server));
         }
         return !(pong instanceof Reply.Error(String error))
                 || ErrorKind.isStandardRefusal(error)

@@ -5,9 +5,9 @@ import dev.vedette.client.Login;
 import dev.vedette.client.topology.MasterClaim;
 import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.socket.Frame;
-import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ErrorKind;
+import dev.vedette.tools.command.ToolException;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queries all sentinels of a master in parallel, and follows the one that {@link MasterClaim#choose} selects. The methods block.
@@ -25,10 +24,20 @@ import org.jspecify.annotations.Nullable;
  * @param logins for the sentinels. The next one is tried while they reply NOAUTH
  */
 public record SentinelLookup(
-        List<Endpoint> sentinels, String name, List<Login> logins, RawConnection.@Nullable Tls tls, Duration timeout) {
+        List<Endpoint> sentinels, String name, List<Login> logins, Transport transport, Duration timeout) {
 
     /** How long the other sentinels may take after the first has replied. */
     private static final long GRACE_MILLIS = 500;
+
+    /** Returns the lookup that the options select. Sentinels that require a password and have none of their own get the servers' login. */
+    public static SentinelLookup of(DeploymentOptions options, Login servers, Transport transport, Duration timeout)
+            throws ToolException {
+        Login own = options.ownSentinelLogin();
+        List<Login> logins = own.password() != null
+                ? List.of(own)
+                : List.of(own.user() == null ? own : options.sentinelLogin(servers), servers);
+        return new SentinelLookup(options.sentinels(), options.masterName(), logins, transport, timeout);
+    }
 
     /** One sentinel's replies. */
     public record View(MasterClaim<Endpoint> claim, List<SentinelEntry> replicas) {}
@@ -58,7 +67,7 @@ public record SentinelLookup(
         Endpoint address = view().claim().master();
         CliConnection master = null;
         try {
-            master = new CliConnection(address, tls, masterTimeout);
+            master = new CliConnection(address, transport, masterTimeout);
             master.login(login);
             Frame role = master.call(List.of("ROLE"));
             if (!role.isError() && !role.textAt(0).equals("master")) {
@@ -75,7 +84,7 @@ public record SentinelLookup(
 
     private View query(Endpoint address) {
         List<Reply> replies = new ArrayList<>();
-        try (CliConnection sentinel = new CliConnection(address, tls, timeout)) {
+        try (CliConnection sentinel = new CliConnection(address, transport, timeout)) {
             for (Login login : logins) {
                 sentinel.login(login);
                 replies.clear();

@@ -31,6 +31,10 @@ public final class ServerSettings {
     @Option(names = "--appendfilename", paramLabel = "NAME", description = "As the directive. Default: appendonly.aof")
     private @Nullable String appendFileName;
 
+    public boolean namesConfig() {
+        return file != null;
+    }
+
     public boolean namesDump() {
         return file != null || dbFileName != null;
     }

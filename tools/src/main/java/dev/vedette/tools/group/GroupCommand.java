@@ -64,6 +64,15 @@ public final class GroupCommand {
         List<String> request() {
             return List.of("REMOVE", host);
         }
+
+        @Override
+        @Nullable
+        String waitsFor() {
+            return isDryRun()
+                    ? null
+                    : "the group gets its other servers in sync, and then stops and forgets " + host
+                            + ". That can take 45 s.";
+        }
     }
 
     @Command(name = "add-password", description = "Adds a password. The former ones work until retire-password.")

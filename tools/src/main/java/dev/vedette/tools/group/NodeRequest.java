@@ -7,12 +7,13 @@ import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.Connector;
-import dev.vedette.tools.connection.CredentialOptions;
+import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,22 +21,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** A subcommand that sends one SENTINEL NODE command. */
-@Command(mixinStandardHelpOptions = true, modelTransformer = NodeRequest.DashedValues.class)
+@Command(preprocessor = ConnectionOptions.ShortHelp.class, modelTransformer = NodeRequest.DashedValues.class)
 abstract class NodeRequest extends Tool {
 
-    private static final int SENTINEL_PORT = 26379;
     private static final int REDIRECTS_MAX = 3;
     private static final String REDIRECT = "REDIRECT ";
     private static final String REFUSED = "REFUSED ";
 
-    @Option(
-            names = "--node",
-            paramLabel = "HOST[:PORT]",
-            description = "Any running node, with its --sentinel-port if that is not 26379. Default: ${DEFAULT-VALUE}")
-    private String node = "127.0.0.1";
-
     @Mixin
-    private CredentialOptions access = new CredentialOptions();
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    boolean help;
 
     /** Takes a rule such as {@code -append} for a parameter, instead of for {@code -a} with a password. */
     static final class DashedValues implements CommandLine.IModelTransformer {
@@ -52,6 +49,10 @@ abstract class NodeRequest extends Tool {
         @Option(names = "--dry-run", description = "Check the change and print its effect, but change nothing.")
         private boolean dryRun;
 
+        boolean isDryRun() {
+            return dryRun;
+        }
+
         @Override
         List<String> prefix() {
             return dryRun ? List.of("SENTINEL", "NODE", "DRYRUN") : super.prefix();
@@ -60,6 +61,12 @@ abstract class NodeRequest extends Tool {
 
     List<String> prefix() {
         return List.of("SENTINEL", "NODE");
+    }
+
+    /** Returns the reason why the reply may take long, or null. */
+    @Nullable
+    String waitsFor() {
+        return null;
     }
 
     /** Returns the arguments after SENTINEL NODE. */
@@ -72,20 +79,26 @@ abstract class NodeRequest extends Tool {
 
     @Override
     protected int run(PrintWriter out) throws ToolException {
-        Endpoint first = ConnectionOptions.parse(node, SENTINEL_PORT);
+        connection.resolve(List.of());
+        connection.requireTcp();
+        List<Endpoint> nodes = connection.isGiven()
+                ? connection.sentinelsOrNodes()
+                : connection.endpoints(ConnectionOptions.DEFAULT_SENTINEL_PORT);
         byte[][] command = Stream.concat(prefix().stream(), request().stream())
                 .map(word -> ByteText.bytes(ByteText.encode(word)))
                 .toArray(byte[][]::new);
-        Connector.logOnlyWarnings();
-        try (Connector connector = new Connector(access)) {
-            Reply reply = call(connector, first, command);
+        try (Connector connector = new Connector(connection, true)) {
+            BlockingConnection opened = connector.openSentinel(nodes);
+            Endpoint first = opened.endpoint();
+            if (waitsFor() != null) {
+                err().println(ServerConnections.WAITING + waitsFor());
+            }
+            Reply reply = call(opened, command);
             for (int hops = 0;
-                    hops < REDIRECTS_MAX
-                            && reply instanceof Reply.Error(String error)
-                            && error.startsWith(REDIRECT)
-                            && first instanceof Endpoint.Tcp tcp;
+                    hops < REDIRECTS_MAX && reply instanceof Reply.Error(String error) && error.startsWith(REDIRECT);
                     hops++) {
-                reply = call(connector, Endpoint.of(error.substring(REDIRECT.length()), tcp.port()), command);
+                Endpoint next = Endpoint.of(error.substring(REDIRECT.length()), first.port());
+                reply = call(connector.openSentinel(List.of(next)), command);
             }
             if (reply instanceof Reply.Error(String error)) {
                 throw failure(first, error);
@@ -96,11 +109,11 @@ abstract class NodeRequest extends Tool {
         }
     }
 
-    private static Reply call(Connector connector, Endpoint node, byte[][] command) throws ToolException {
-        try (BlockingConnection connection = connector.open(node)) {
+    private static Reply call(BlockingConnection connection, byte[][] command) throws ToolException {
+        try (connection) {
             return connection.call(command);
         } catch (IOException lost) {
-            throw ToolException.failed(node + " did not reply (" + lost.getMessage()
+            throw ToolException.failed(connection.endpoint() + " did not reply (" + lost.getMessage()
                     + "). The outcome is unknown; repeating the command is safe");
         }
     }

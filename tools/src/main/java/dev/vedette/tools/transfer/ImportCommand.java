@@ -11,6 +11,7 @@ import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.report.Summary;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,6 +22,7 @@ import picocli.CommandLine.ParentCommand;
 /** {@code vedette import}, which is also {@code vedette cluster import}. */
 @Command(
         name = "import",
+        preprocessor = ConnectionOptions.ShortHelp.class,
         description = {
             "Copies a running Redis, Valkey or Vedette deployment into a server, a Sentinel group or a cluster.",
             "The source keeps serving until --fence makes it refuse writes."
@@ -85,13 +87,13 @@ public final class ImportCommand extends Tool {
 
     @Override
     protected int run(PrintWriter out) throws ToolException {
-        CredentialOptions.require(
-                target.isGiven() == (seed == null), "specify one target: HOST:PORT, or --sentinel with --master-name");
+        target.resolveWithNodes(Stream.ofNullable(seed).toList());
+        CredentialOptions.require(target.isGiven(), "specify one target: HOST:PORT, or --sentinel");
         Connector connector =
                 new Connector(target, parent instanceof ClusterParent cluster ? cluster.ownsProcess() : parent != null);
         CredentialOptions access = connector.access();
         CredentialOptions otherAccess =
-                access.with(fromUser, fromPasswordFile, fromTls, fromCaFile, fromCertificate, fromKey);
+                access.with("--from-", fromUser, fromPasswordFile, fromTls, fromCaFile, fromCertificate, fromKey);
         try (ServerConnections nodes = new ServerConnections(connector, out);
                 ServerConnections others = new ServerConnections(otherAccess, out)) {
             Side source = new Side(others, ConnectionOptions.parse(from), otherAccess);

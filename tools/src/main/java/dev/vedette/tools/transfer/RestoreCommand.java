@@ -12,21 +12,18 @@ import dev.vedette.tools.transfer.offline.OfflineRestore;
 import dev.vedette.tools.transfer.offline.RestoreSource;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Stack;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vedette restore}. */
 @Command(
         name = "restore",
-        preprocessor = RestoreCommand.ShortHelp.class,
+        preprocessor = ConnectionOptions.ShortHelp.class,
         description = {
-            "Replaces the data of a running server, replication group or cluster (--host, --port, --socket or --sentinel), after backing it up.",
+            "Replaces the data of a running server, replication group or cluster (--node, --sentinel or their variables), after backing it up.",
             "With --dir or --config, restores into the directory of a stopped server, and keeps the previous files in a subdirectory."
         })
 public final class RestoreCommand extends Tool {
@@ -68,6 +65,9 @@ public final class RestoreCommand extends Tool {
 
     @Override
     protected int run(PrintWriter out) throws ToolException {
+        if (target.isGiven() || (directory == null && !source.namesConfig())) {
+            target.resolve(List.of());
+        }
         // There is no default address, because a restore deletes data.
         if (!target.isGiven()) {
             CredentialOptions.require(!undo, "--undo needs a running deployment");
@@ -82,21 +82,6 @@ public final class RestoreCommand extends Tool {
             Pipeline pipeline = new Pipeline(this, options, out);
             pipeline.restore(request, new Side(nodes, pipeline.lookUp(connector), connector.access()));
             return 0;
-        }
-    }
-
-    /** Makes {@code -h} without a host show the help. */
-    static final class ShortHelp implements CommandLine.IParameterPreprocessor {
-        @Override
-        public boolean preprocess(
-                Stack<String> arguments,
-                CommandSpec command,
-                CommandLine.Model.ArgSpec option,
-                Map<String, Object> info) {
-            if (arguments.indexOf("-h") == 0) {
-                arguments.set(0, "--help");
-            }
-            return false;
         }
     }
 }

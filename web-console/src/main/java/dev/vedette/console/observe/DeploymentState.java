@@ -200,7 +200,7 @@ public final class DeploymentState {
         }
         if (!nodes.containsKey(id)
                 && nodes.size() < NODES_MAX
-                && listed(nowMillis).contains(id)) {
+                && (problem.equals(NodeView.UNTRUSTED) || listed(nowMillis).contains(id))) {
             boolean sentinel = memberLists.values().stream()
                     .flatMap(memberList -> memberList.sentinels().stream())
                     .anyMatch(entry -> entry.id().equals(id));

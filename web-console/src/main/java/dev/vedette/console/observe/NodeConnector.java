@@ -6,6 +6,7 @@ import dev.vedette.client.Connection;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.client.ReplyLimits;
+import dev.vedette.client.TlsOption;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.NodeLogin;
@@ -26,6 +27,7 @@ public final class NodeConnector {
                 vertx,
                 ClientOptions.connectingWithin(CONNECT_MILLIS)
                         .withEncryption(tls::nodes)
+                        .withTlsOption(TlsOption.MAIN)
                         .withLimits(LIMITS));
     }
 

@@ -5,7 +5,7 @@ import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.Credentials;
 import dev.vedette.console.settings.NodeLogin;
-import dev.vedette.console.settings.TrustedHosts;
+import dev.vedette.net.TrustedHosts;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.resp.Reply;

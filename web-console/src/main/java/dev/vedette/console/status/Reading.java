@@ -20,7 +20,7 @@ import dev.vedette.console.probe.PauseProbe;
 import dev.vedette.console.probe.StateProbe;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
-import dev.vedette.console.settings.TrustedHosts;
+import dev.vedette.net.TrustedHosts;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -59,11 +59,10 @@ public final class Reading {
     private final Set<String> answered = new HashSet<>();
     private int completeTicks;
 
-    private Reading(Vertx vertx, ConsoleSettings settings, ConsoleCertificates tls, Set<String> seeds) {
+    private Reading(
+            Vertx vertx, ConsoleSettings settings, ConsoleCertificates tls, TrustedHosts trusted, Set<String> seeds) {
         this.vertx = vertx;
         state = new DeploymentState(UNDECIDED_TICKS * TICK_MILLIS, now(), _ -> true);
-        // Like every Sentinel or cluster client, this follows the addresses that the seeds report.
-        TrustedHosts trusted = new TrustedHosts(List.of(TrustedHosts.ANY));
         poller = new NodePoller(
                 vertx,
                 settings,
@@ -95,25 +94,32 @@ public final class Reading {
      * Reads the deployment of these addresses. Call it on an event loop. Fails if none of them replies.
      *
      * @param settings supplies the credentials, and must name no node
+     * @param trusted the hosts that receive the credentials. The addresses and the members of their group are added
      */
     public static Future<StatusReport> take(
-            Vertx vertx, ConsoleSettings settings, ConsoleCertificates tls, List<String> addresses) {
+            Vertx vertx,
+            ConsoleSettings settings,
+            ConsoleCertificates tls,
+            TrustedHosts trusted,
+            List<String> addresses) {
         NodeConnector connector = new NodeConnector(vertx, tls);
-        return new Seeds(vertx, connector, settings.logins())
+        return new Seeds(vertx, connector, settings.logins(), trusted)
                 .find(addresses)
                 .eventually(connector::close)
-                .compose(seeds -> from(vertx, settings, tls, seeds));
+                .compose(seeds -> from(vertx, settings, tls, trusted, seeds));
     }
 
     /** A seed may be another name of a node that the deployment lists, as a master port is. The reading then starts again without it. */
     private static Future<StatusReport> from(
-            Vertx vertx, ConsoleSettings settings, ConsoleCertificates tls, Set<String> seeds) {
-        Reading reading = new Reading(vertx, settings, tls, seeds);
+            Vertx vertx, ConsoleSettings settings, ConsoleCertificates tls, TrustedHosts trusted, Set<String> seeds) {
+        Reading reading = new Reading(vertx, settings, tls, trusted, seeds);
         return reading.tick(0)
                 .compose(view -> {
                     Set<String> listed =
                             listedInstead(view, seeds.stream().map(NodeId::of).collect(Collectors.toSet()));
-                    return listed.isEmpty() ? reading.report(view) : new Reading(vertx, settings, tls, listed).finish();
+                    return listed.isEmpty()
+                            ? reading.report(view)
+                            : new Reading(vertx, settings, tls, trusted, listed).finish();
                 })
                 .eventually(reading::close);
     }

@@ -4,9 +4,14 @@ import dev.vedette.client.Connection;
 import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.NodeConnector;
 import dev.vedette.console.observe.NodePoller;
+import dev.vedette.console.settings.Credentials;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
 import dev.vedette.info.InfoFields;
+import dev.vedette.net.TrustedHosts;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Group;
+import dev.vedette.topology.MapJson;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -18,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the nodes from which a deployment can be discovered. A server does not know its sentinels, but relays their hellos. */
-record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins) {
+record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins, TrustedHosts trusted) {
 
     private static final String HELLO = "__sentinel__:hello";
     private static final int TIMEOUT_MILLIS = 3000;
@@ -28,6 +33,7 @@ record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins) {
 
     /** Returns the sentinels among or behind these addresses, or else the servers. Fails with the causes if none replies. */
     Future<Set<String>> find(List<String> addresses) {
+        addresses.forEach(trusted::add);
         List<Future<Member>> members = addresses.stream().map(this::identify).toList();
         return Future.join(members).transform(_ -> {
             List<Member> found = members.stream()
@@ -40,12 +46,16 @@ record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins) {
                         .map(member -> member.cause().getMessage())
                         .collect(Collectors.joining("; ")));
             }
-            List<Future<String>> seeds = sentinels.isEmpty()
-                    ? found.stream().map(this::behind).toList()
-                    : sentinels.stream()
-                            .map(sentinel -> Future.succeededFuture(sentinel.address()))
-                            .toList();
-            return Future.all(seeds).map(all -> Set.copyOf(all.<String>list()));
+            return Future.join(found.stream().map(this::trustGroup).toList())
+                    .transform(_ -> Future.all(
+                            sentinels.isEmpty()
+                                    ? found.stream().map(this::behind).toList()
+                                    : sentinels.stream()
+                                            .map(sentinel -> Future.succeededFuture(List.of(sentinel.address())))
+                                            .toList()))
+                    .map(all -> all.<List<String>>list().stream()
+                            .flatMap(List::stream)
+                            .collect(Collectors.toSet()));
         });
     }
 
@@ -59,7 +69,7 @@ record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins) {
 
     private Future<Member> identify(String address) {
         Future<Member> member = Future.failedFuture("no credentials");
-        for (NodeLogin login : logins.at(address)) {
+        for (NodeLogin login : trusted.includes(address) ? logins.at(address) : List.of(Credentials.NONE)) {
             member = member.recover(_ -> connected(address, login, connection -> connection.send(List.of("INFO")))
                     .compose(reply -> reply instanceof Reply.Error(String error)
                             ? Future.failedFuture(error)
@@ -70,13 +80,45 @@ record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins) {
                 cause -> Future.failedFuture(address + ": " + NodePoller.describe(String.valueOf(cause.getMessage()))));
     }
 
-    /** Returns a reachable sentinel of the server, or else the server. */
-    private Future<String> behind(Member server) {
-        return connected(server.address(), server.login(), this::awaitHello)
-                .compose(sentinel -> identify(sentinel).map(sentinel))
-                .otherwise(server.address());
+    /** Trusts the hosts of a group of nodes. Unlike a hello or a replica's announcement, no client can forge its membership. */
+    private Future<Void> trustGroup(Member member) {
+        List<String> query = member.isSentinel() ? List.of("SENTINEL", "NODE", "SHOW") : List.of("CONTROL", "MAP");
+        return member.info().text("vedette_version").isEmpty()
+                ? Future.succeededFuture()
+                : connected(member.address(), member.login(), connection -> connection.send(query))
+                        .map(Seeds::hostsIn)
+                        .onSuccess(hosts -> hosts.forEach(host -> trusted.add(host + ":0")))
+                        .mapEmpty();
     }
 
+    private static List<String> hostsIn(Reply reply) {
+        if (reply instanceof Reply.Bulk map) {
+            Group group =
+                    MapJson.read(String.valueOf(map.text()), ClusterMap.class).group();
+            return group == null ? List.of() : group.hosts();
+        }
+        return ReplyFields.strings(reply).stream()
+                .filter(line -> line.matches("host \\S+"))
+                .map(line -> line.substring("host ".length()))
+                .toList();
+    }
+
+    /** Returns a reachable sentinel of the server, or else the server. A sentinel that cannot be queried for lack of trust comes with it. */
+    private Future<List<String>> behind(Member server) {
+        return connected(server.address(), server.login(), this::awaitHello)
+                .compose(sentinel -> identify(sentinel)
+                        .map(List.of(sentinel))
+                        .recover(failure -> isWithheldFrom(sentinel)
+                                ? Future.succeededFuture(List.of(server.address(), sentinel))
+                                : Future.failedFuture(failure)))
+                .otherwise(List.of(server.address()));
+    }
+
+    private boolean isWithheldFrom(String sentinel) {
+        return !logins.sentinels().password().isEmpty() && !trusted.includes(sentinel);
+    }
+
+    /** Returns the first sender of a hello that may get the password, or else any sender. */
     private Future<String> awaitHello(Connection connection) {
         return connection.send(List.of("PUBSUB", "NUMSUB", HELLO)).compose(count -> {
             if (count.elements().size() == 2
@@ -84,14 +126,19 @@ record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins) {
                 return Future.failedFuture("no sentinel monitors it");
             }
             Promise<String> sender = Promise.promise();
+            Promise<String> untrusted = Promise.promise();
             connection.onMessage(message -> {
                 String[] fields = ReplyFields.bytes(ReplyFields.at(message, 2)).split(",", -1);
                 if (fields.length > 2) {
-                    sender.tryComplete(fields[0] + ":" + fields[1]);
+                    String address = fields[0] + ":" + fields[1];
+                    (isWithheldFrom(address) ? untrusted : sender).tryComplete(address);
                 }
             });
             connection.send(List.of("SUBSCRIBE", HELLO));
-            vertx.setTimer(HELLO_MILLIS, _ -> sender.tryFail("no hello"));
+            vertx.setTimer(HELLO_MILLIS, _ -> {
+                untrusted.tryFail("no hello");
+                untrusted.future().onComplete(sender::tryComplete, sender::tryFail);
+            });
             return sender.future();
         });
     }

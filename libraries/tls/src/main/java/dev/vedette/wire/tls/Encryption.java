@@ -14,6 +14,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -293,6 +294,15 @@ public final class Encryption implements Reloadable {
             cause = cause.getCause();
         }
         return cause.getMessage() == null ? "the connection was closed" : cause.getMessage();
+    }
+
+    /**
+     * Returns whether a handshake has failed only because the peer has left, as a port probe does or a client that exits. Both TLS
+     * libraries report the alert for that only in their text. BoringSSL takes an unencrypted alert for a truncated record.
+     */
+    public static boolean isAbandoned(Throwable handshakeFailure) {
+        return handshakeFailure instanceof ClosedChannelException
+                || reason(handshakeFailure).matches("(?is).*(user_cancell?ed|BAD_PACKET_LENGTH).*");
     }
 
     /**

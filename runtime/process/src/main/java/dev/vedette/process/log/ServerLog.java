@@ -2,6 +2,7 @@ package dev.vedette.process.log;
 
 import dev.vedette.config.AdjustableLog;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.TerminalText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.text.MessageFormat;
@@ -48,6 +49,11 @@ public final class ServerLog implements System.Logger, AdjustableLog {
     /** Sets the log file. Null selects standard output. */
     public void writeTo(@Nullable Path logFile) {
         file = logFile;
+    }
+
+    /** Returns the log file, or null for standard output. */
+    public @Nullable Path file() {
+        return file;
     }
 
     /** Also sends lines to syslog. Null turns that off. */
@@ -145,7 +151,7 @@ public final class ServerLog implements System.Logger, AdjustableLog {
 
     private void write(String text) {
         // Names and paths hold raw bytes, one per char.
-        byte[] bytes = ByteText.decode(text).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = TerminalText.escape(ByteText.decode(text)).getBytes(StandardCharsets.UTF_8);
         LogWriter.write(file, bytes);
     }
 }

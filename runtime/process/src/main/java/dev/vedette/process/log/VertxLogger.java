@@ -5,6 +5,7 @@ import io.vertx.core.spi.logging.LogDelegateFactory;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,10 @@ final class VertxLogger implements LogDelegate {
 
     /** Fails the writes that are still queued when a connection closes. */
     private static final String SOCKET_WRITE = "io.vertx.core.net.impl.DelegatingChannelPromise";
+
+    /** A member has left during the TLS handshake of the event bus. Vert.x passes only text. */
+    private static final Pattern ABANDONED_HANDSHAKE =
+            Pattern.compile("user_canceled|over ssl: .*ClosedChannelException");
 
     private final String name;
 
@@ -142,6 +147,7 @@ final class VertxLogger implements LogDelegate {
         return name.startsWith(CLUSTERED_BUS)
                 || name.startsWith(CLUSTER)
                 || name.equals(CONNECTION) && (thrown instanceof IOException || message.contains("Connection reset"))
+                || ABANDONED_HANDSHAKE.matcher(message).find()
                 || isBrokenPublish(thrown);
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.training.aot;
 
 import dev.vedette.file.Directories;
+import dev.vedette.net.ToolVariables;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -226,6 +227,7 @@ final class AotCaches {
         command.addAll(List.of("-cp", lib.resolve("launcher.jar").toString(), kind.mainClass()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
+        ToolVariables.ALL.forEach(builder.environment()::remove);
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS"));
         return builder.directory(work.toFile())
                 .redirectErrorStream(true)

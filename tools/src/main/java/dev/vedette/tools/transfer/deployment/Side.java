@@ -7,6 +7,7 @@ import dev.vedette.tools.command.ErrorKind;
 import dev.vedette.tools.command.ShellWords;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CredentialOptions;
+import dev.vedette.tools.connection.Environment;
 import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.wire.resp.Reply;
@@ -43,7 +44,7 @@ public record Side(ServerConnections nodes, Endpoint seed, CredentialOptions acc
 
     /** Returns a shell command for a tool with the connection options of {@code vedette backup}. It contains no password. */
     public String shellCommand(String tool, String address, List<String> arguments) {
-        String environment = access.wouldInheritForeignPassword() ? "REDISCLI_AUTH= " : "";
+        String environment = access.shellAssignments(Environment.ofProcess());
         String words = Stream.concat(access.arguments().stream(), arguments.stream())
                 .map(ShellWords::quote)
                 .collect(Collectors.joining(" "));

@@ -53,6 +53,11 @@ public final class RestoreSource {
     @Mixin
     final ServerSettings settings = new ServerSettings();
 
+    /** Returns whether {@code --config} is given. */
+    public boolean namesConfig() {
+        return settings.namesConfig();
+    }
+
     /** Selects all data at this path, with the default settings. */
     public static RestoreSource of(Path path) {
         RestoreSource whole = new RestoreSource();

@@ -21,8 +21,10 @@ public record Invocation(String name, List<String> parameters, Map<String, Strin
         CommandLine.ParseResult parsed = command.arguments();
         Map<String, String> options = new LinkedHashMap<>();
         parsed.matchedOptions().forEach(option -> options.put(option.longestName(), text(option)));
-        List<String> parameters =
-                parsed.matchedPositionals().stream().map(Invocation::value).toList();
+        List<String> parameters = parsed.matchedPositionals().stream()
+                .filter(parameter -> !"".equals(parameter.getValue())) // an omitted seed
+                .map(Invocation::value)
+                .toList();
         return new Invocation(command.commandName(), parameters, options);
     }
 

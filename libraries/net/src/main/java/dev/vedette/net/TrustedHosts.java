@@ -1,6 +1,5 @@
-package dev.vedette.console.settings;
+package dev.vedette.net;
 
-import dev.vedette.net.HostPort;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -9,16 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
- * The hosts to which the console sends its credentials. Any client that may publish a hello or announce itself as a replica can
+ * The hosts to which the console and the tools send their credentials. Any client that may publish a hello or announce itself as a replica can
  * make a server or sentinel report an address, so a report alone grants no trust. Performs no DNS lookup. Not thread-safe.
  */
 public final class TrustedHosts {
-
-    /** The pattern that matches every host. */
-    public static final String ANY = "*";
 
     private static final int HOSTS_MAX = 10_000;
     private static final Set<String> LOCALHOST = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
@@ -27,22 +22,12 @@ public final class TrustedHosts {
     private final List<Predicate<String>> patterns = new ArrayList<>();
 
     /**
-     * Trusts the hosts that match a host name, an IP address, {@code *.domain}, a network in CIDR notation or {@link #ANY}.
+     * Trusts the hosts that match a host name, an IP address, {@code *.domain}, a network in CIDR notation or {@code *}.
      *
      * @throws IllegalArgumentException if a pattern has none of these forms
      */
     public TrustedHosts(List<String> patterns) {
         patterns.forEach(pattern -> this.patterns.add(matcher(pattern)));
-    }
-
-    /** Also trusts the hosts of all addresses in the settings. */
-    public TrustedHosts(List<String> patterns, ConsoleSettings settings) {
-        this(patterns);
-        Stream.of(
-                        settings.nodes(),
-                        settings.sentinels(),
-                        settings.logins().nodes().keySet())
-                .forEach(addresses -> addresses.forEach(this::add));
     }
 
     /** Throws an {@link IllegalArgumentException} if the pattern is invalid. */
@@ -89,24 +74,20 @@ public final class TrustedHosts {
     }
 
     private static boolean isIn(String host, byte[] network, int prefixBits) {
-        try {
-            byte[] address = InetAddress.ofLiteral(host).getAddress();
-            return address.length == network.length
-                    && new BigInteger(1, address)
-                                    .xor(new BigInteger(1, network))
-                                    .bitLength()
-                            <= 8 * network.length - prefixBits;
-        } catch (IllegalArgumentException name) {
-            return false;
-        }
+        InetAddress ip = HostPort.ipOrNull(host);
+        return ip != null
+                && ip.getAddress().length == network.length
+                && new BigInteger(1, ip.getAddress())
+                                .xor(new BigInteger(1, network))
+                                .bitLength()
+                        <= 8 * network.length - prefixBits;
     }
 
     private static String canonical(String host) {
-        try {
-            String address = InetAddress.ofLiteral(host).getHostAddress();
-            return LOCALHOST.contains(address) ? "localhost" : address;
-        } catch (IllegalArgumentException name) {
+        InetAddress ip = HostPort.ipOrNull(host);
+        if (ip == null) {
             return host.toLowerCase(Locale.ROOT);
         }
+        return LOCALHOST.contains(ip.getHostAddress()) ? "localhost" : ip.getHostAddress();
     }
 }

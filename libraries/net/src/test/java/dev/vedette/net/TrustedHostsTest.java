@@ -1,9 +1,8 @@
-package dev.vedette.console.settings;
+package dev.vedette.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.vedette.console.ConsoleOptions;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,12 +25,14 @@ class TrustedHostsTest {
         "db.prod.example.invalid:1, false",
         "single:1, true",
         "198.51.100.1.example:1, false",
+        "3325256705:1, false",
+        "192.0.513:1, false",
         "no port, false"
     })
     void onlyNamedAndMatchingHostsAreTrusted(String address, boolean expected) {
-        TrustedHosts trusted = new TrustedHosts(
-                List.of("198.51.100.0/25", "2001:db8::/32", "*.prod.example", "Single"),
-                new ConsoleOptions().withSentinels(List.of("192.0.2.1:26379")));
+        TrustedHosts trusted =
+                new TrustedHosts(List.of("198.51.100.0/25", "2001:db8::/32", "*.prod.example", "Single"));
+        trusted.add("192.0.2.1:26379");
 
         assertEquals(expected, trusted.includes(address));
     }
