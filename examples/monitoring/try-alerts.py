@@ -1,203 +1,245 @@
 #!/usr/bin/env python3
-"""Causes what the rules of alerts.yml are about, and looks whether each finds it.
+"""Causes each condition that the alert rules describe, and checks that a real Prometheus fires the alert.
 
-Starts a demo (one master, two replicas, three sentinels, the console) in a folder of its own and a Prometheus that scrapes it
-each second, evaluates every rule's expression while all is well, when none may find anything, and again in each state. "for"
-is left out: alerts-test.yml tests that.
+Prometheus scrapes only metrics ports: those of three nodes, and for cluster-alerts.yml those of three servers in cluster mode.
+It loads the rules without their "for", and with their shorter time ranges in seconds instead of minutes.
+The *-test.yml files test the timing.
 
-Needed: prometheus (Debian: apt-get install prometheus; its service need not run), redis-cli, ports 17000 to 17007 free.
-Usage: try-alerts.py [--keep]
+Needs prometheus on PATH (Debian: apt-get install prometheus; its service need not run), and Linux's loopback addresses.
 """
 import argparse
 import json
 import os
+import re
+import secrets
 import shutil
-import signal
 import subprocess
 import sys
-import time
-import urllib.error
 import urllib.parse
 import urllib.request
+from collections.abc import Callable, Iterable
+from pathlib import Path
+from typing import Any
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "..", "system-tests"))
-from fixture.deployment import Deployment
-from fixture.network import interrupt_on_signals
+HERE = Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parents[1] / "system-tests"))
+from fixture.deployment import Deployment  # noqa: E402
+from fixture.network import LoopbackHosts, free_port, interrupt_on_signals  # noqa: E402
+from fixture.node import Node  # noqa: E402
+from fixture.program import HOME, vedette  # noqa: E402
+from fixture.resp import info_fields  # noqa: E402
+from fixture.waiting import LIMIT_S, Unmet, require, until  # noqa: E402
 
-BIN = os.path.join(HERE, "..", "..", "bin")
-MASTER, REPLICA, OTHER_REPLICA = 17000, 17001, 17002
-SENTINELS = (17003, 17004, 17005)
-CONSOLE, PROMETHEUS = 17006, 17007
-LIMIT_S = 90
-
-
-def redis(port, *words):
-    """The answer of redis-cli, as text."""
-    done = subprocess.run(["redis-cli", "-p", str(port), *map(str, words)], capture_output=True, text=True, timeout=30)
-    return done.stdout.strip()
-
-
-def info(port, field):
-    for line in redis(port, "INFO", "everything").splitlines():
-        if line.startswith(field + ":"):
-            return line.partition(":")[2].strip()
-    return ""
-
-
-def until(what, question):
-    """Asks until the answer is true."""
-    end = time.monotonic() + LIMIT_S
-    while time.monotonic() < end:
-        answer = question()
-        if answer:
-            return answer
-        time.sleep(0.2)
-    raise SystemExit(f"Waited {LIMIT_S} s in vain: {what}")
+VEDETTE = HOME / "bin/vedette"
 
 
 class Monitored(Deployment):
-    """The family and its Prometheus."""
+    """A Prometheus with the rules of some files, and the processes that it scrapes."""
 
-    def __init__(self, keep):
-        super().__init__(keep=keep)
-        self.folder = str(self.root)
-        self.pids = {}
+    def __init__(self, files: Iterable[str], limit_s: float, keep: bool) -> None:
+        super().__init__(LoopbackHosts(), keep=keep)
+        self.rules = [(HERE / name).read_text() for name in files]
+        self.untried = {alert for text in self.rules for alert in re.findall(r"- alert: (\w+)", text)}
+        self.limit_s = limit_s
+        self.metrics_port = free_port()
 
-    def run(self, name, *command):
-        self.add(name, name + "-process").start(*command)
+    def start(self) -> None:
+        for number, text in enumerate(self.rules):
+            without_delay = re.sub(r"(?m)^ +for: .*\n", "", text)
+            (self.root / f"rules-{number}.yml").write_text(re.sub(r"(\[5|offset 1)m", r"\1s", without_delay))
+        self.scrape([])
+        config = self.root / "prometheus.yml"
+        config.write_text(json.dumps({
+            "global": {"scrape_interval": "1s", "evaluation_interval": "1s"},
+            "scrape_configs": [{"job_name": "vedette", "file_sd_configs": [{"files": ["targets.json"], "refresh_interval": "1s"}]}],
+            "rule_files": ["rules-*.yml"]}))
+        self.prometheus = self.add("prometheus", "prometheus")
+        self.prometheus.start("prometheus", "--config.file", config, "--storage.tsdb.path", self.prometheus.data,
+                              "--web.listen-address", self.prometheus.endpoint)
 
-    def start(self):
-        self.run("demo", os.path.join(BIN, "vedette"), "demo", "--dir", os.path.join(self.folder, "demo"), "--port",
-                 str(MASTER), "--sentinel-port", str(SENTINELS[0]), "--console-port", str(CONSOLE), "--down-after", "8000")
-        config = os.path.join(self.folder, "prometheus.yml")
-        with open(config, "w") as file:
-            file.write(f"""
-global: {{ scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }}
-scrape_configs:
-  - job_name: vedette
-    honor_labels: true
-    static_configs: [{{ targets: ["127.0.0.1:{CONSOLE}"] }}]
-rule_files: ["{HERE}/alerts.yml"]
-""")
-        self.run("prometheus", "prometheus", "--config.file", config, "--storage.tsdb.path",
-                 os.path.join(self.folder, "prometheus"), "--web.listen-address", f"127.0.0.1:{PROMETHEUS}")
-        until("all nodes are up", lambda: len(self.query("redis_up == 1")) == 6)
+    def scrape(self, nodes: Iterable[Node]) -> None:
+        (self.root / "targets.json").write_text(json.dumps([{"targets": [f"{node.address}:{self.metrics_port}" for node in nodes]}]))
 
-    def api(self, path, **parameters):
-        url = f"http://127.0.0.1:{PROMETHEUS}/api/v1/{path}?{urllib.parse.urlencode(parameters)}"
-        try:
-            with urllib.request.urlopen(url, timeout=10) as answer:
-                return json.load(answer)["data"]
-        except (urllib.error.URLError, ConnectionError):
-            return {}
+    def query(self, expression: str) -> list[Any]:
+        url = f"http://{self.prometheus.endpoint}/api/v1/query?{urllib.parse.urlencode({'query': expression})}"
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=LIMIT_S) as response:
+            return list(json.load(response)["data"]["result"])
 
-    def query(self, expression):
-        return self.api("query", query=expression).get("result", [])
+    def await_quiet(self, targets: int, series: str) -> None:
+        until(f"{targets} targets with {series}", lambda: len(self.query(series)) == targets)
+        until("no alert while all is well", lambda: not self.query("ALERTS"))
 
-    def rules(self):
-        return {rule["name"]: rule["query"] for group in self.api("rules")["groups"] for rule in group["rules"]
-                if rule["type"] == "alerting"}
+    def fires(self, cause: str, *alerts: str, meanwhile: Callable[[], object] = lambda: None) -> None:
+        """An alert that does not fire stays in `untried`."""
+        def is_firing(alert: str) -> bool:
+            meanwhile()
+            return bool(self.query(f'ALERTS{{alertname="{alert}", alertstate="firing"}}'))
 
-    def signal(self, port, number):
-        """To a node of this family, by the process id that it told while it ran."""
-        if port not in self.pids or number == signal.SIGKILL:
-            self.pids[port] = int(info(port, "process_id"))
-        os.kill(self.pids[port], number)
-
-    def restart(self, port):
-        kind = "sentinel" if port in SENTINELS else "server"
-        file = "sentinel.conf" if port in SENTINELS else "redis.conf"
-        home = os.path.join(self.folder, "demo")
-        self.run(f"{kind}-{port}", os.path.join(BIN, f"vedette-{kind}"), os.path.join(home, f"{kind}-{port}", file),
-                 "--cluster-config", os.path.join(home, "cluster.xml"))
-        until(f"{port} is back", lambda: redis(port, "PING") == "PONG")
+        for alert in alerts:
+            try:
+                until(alert, lambda: is_firing(alert), self.limit_s)
+                self.untried.discard(alert)
+                print(f"{alert:24} fires: {cause}", flush=True)
+            except Unmet:
+                print(f"{alert:24} DOES NOT FIRE: {cause}", flush=True)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--keep", action="store_true", help="leave the folder with all logs")
-    keep = parser.parse_args().keep
-    for program in ("prometheus", "redis-cli"):
-        if not shutil.which(program):
-            raise SystemExit(f"{program} is not installed")
-    interrupt_on_signals()
-    with Monitored(keep) as family:
-        try_all(family)
+def vedette_command(*arguments: object) -> None:
+    done = subprocess.run([str(VEDETTE), *map(str, arguments)], capture_output=True, text=True, timeout=LIMIT_S)
+    require(done.returncode == 0, f"vedette {arguments} failed: {done.stdout}{done.stderr}")
 
 
-def try_all(family):
-    rules = family.rules()
-    # These two need a changed scrape configuration or minutes of load. alerts-test.yml covers them.
-    untried = set(rules) - {"NoMetrics", "LongGcPauses"}
-    count = len(untried)
+def start_nodes(group: Monitored, sentinel_port: int) -> list[Node]:
+    """The group starts without a write quorum, which would prevent some of the faults. Only one node has a console."""
+    nodes = [group.add("node", f"n{number}") for number in range(3)]
+    secret = group.root / "secret"
+    secret.touch(0o600)
+    secret.write_text(secrets.token_hex(32))
+    master_port = free_port()
+    for node in nodes:
+        node.port = nodes[0].port
+        node.start(VEDETTE, "node", "--dir", node.data, "--bind", node.address, "--peers", ",".join(peer.address for peer in nodes),
+                   "--cluster-secret-file", secret, "--port", str(node.port), f"--sentinel-port={sentinel_port}",
+                   f"--master-port={master_port}", f"--console-port={free_port()}" if node is nodes[1] else "--no-console",
+                   "--metrics-bind", node.address, "--metrics-port", str(group.metrics_port), "--write-quorum", "off", "--warm-up", "no")
+    return nodes
 
-    def quiet():
-        return not any(family.query(expression) for expression in rules.values())
 
-    def finds(alert, state):
-        found = until(f"{alert} finds: {state}", lambda: family.query(rules[alert]))
-        untried.discard(alert)
-        print(f"{alert:21} {state}: {json.dumps(found[0]['metric'])}", flush=True)
+def roles(nodes: list[Node]) -> list[Node]:
+    """Returns the master and then its replicas, once they are linked."""
+    until("one master with linked replicas", lambda: sorted(node.info().get("master_link_status", "") for node in nodes)
+          == ["", *["up"] * (len(nodes) - 1)])
+    return sorted(nodes, key=lambda node: node.info()["role"])
 
-    until("no rule finds anything while all is well", quiet)
 
-    redis(MASTER, "CONFIG", "SET", "maxmemory", int(int(info(MASTER, "used_memory")) * 1.05))
-    finds("MemoryNearLimit", "maxmemory is little more than what is used")
-    redis(MASTER, "CONFIG", "SET", "maxmemory", 0)
-
-    dump = os.path.join(redis(MASTER, "CONFIG", "GET", "dir").splitlines()[1],
-                        redis(MASTER, "CONFIG", "GET", "dbfilename").splitlines()[1])
-    if os.path.exists(dump):
-        os.remove(dump)
-    os.makedirs(os.path.join(dump, "in the way"))
-    # Else it refuses writes and PING, and the sentinels choose another master.
-    redis(MASTER, "CONFIG", "SET", "stop-writes-on-bgsave-error", "no")
-    redis(MASTER, "BGSAVE")
-    finds("SaveFailed", "a folder is where the dump should be")
+def try_servers(group: Monitored, nodes: list[Node]) -> None:
+    master, replica, other = roles(nodes)
+    replica.call("CONFIG", "SET", "maxmemory", int(int(replica.info("memory")["used_memory"]) * 1.02))
+    dump = other.data / "dump.rdb"
+    dump.unlink(missing_ok=True)
+    (dump / "obstacle").mkdir(parents=True)
+    other.call("CONFIG", "SET", "stop-writes-on-bgsave-error", "no")
+    other.call("BGSAVE", "SCHEDULE")
+    group.fires("a server collects garbage continuously", "LongGcPauses", meanwhile=lambda: other.call("MEMORY", "PURGE"))
+    group.fires("maxmemory is little more than the used memory", "MemoryNearLimit")
+    group.fires("a directory is in the place of the dump", "SaveFailed")
+    replica.call("CONFIG", "SET", "maxmemory", 0)
     shutil.rmtree(dump)
-    redis(MASTER, "BGSAVE")
-    until("no rule finds anything after that", quiet)
+    other.call("BGSAVE", "SCHEDULE")
 
-    family.signal(REPLICA, signal.SIGSTOP)
-    redis(MASTER, "EVAL", "for i = 1, 20 do redis.call('SET', 'big:' .. i, string.rep('x', 1048576)) end", 0)
-    finds("ReplicaLags", "a replica stands still while 20 MiB are written")
-    family.signal(REPLICA, signal.SIGCONT)
-    until("it catches up", lambda: info(REPLICA, "master_repl_offset") == info(MASTER, "master_repl_offset"))
+    master, replica, other = roles(nodes)
+    other.call("CONFIG", "SET", "replica-read-only", "no")
+    other.call("SET", "conflict", "text")
+    master.call("INCR", "conflict")
+    group.fires("a writable replica has a key that conflicts with its master's command", "ReplicaApplyFailed")
 
-    redis(REPLICA, "REPLICAOF", "NO", "ONE")
-    redis(REPLICA, "SET", "mine", "alone")
-    redis(REPLICA, "REPLICAOF", "127.0.0.1", MASTER)
-    finds("WritesLost", "a replica that was made a master by hand had a write of its own")
+    master, replica, other = roles(nodes)
+    replica.call("CLIENT", "PAUSE", 600_000, "WRITE")
+    master.call("SETRANGE", "large", 0, "x" * 12_000_000)
+    master.call("DEL", "large")
+    group.fires("a replica is paused while 12 MB are written", "ReplicaLags")
+    replica.call("CLIENT", "UNPAUSE")
 
-    redis(OTHER_REPLICA, "CONFIG", "SET", "replica-read-only", "no")
-    redis(OTHER_REPLICA, "SET", "conflict", "text")
-    redis(MASTER, "INCR", "conflict")
-    finds("ReplicaApplyFailed", "a writable replica has a key that conflicts with the master's command")
 
-    family.signal(OTHER_REPLICA, signal.SIGKILL)
-    finds("NodeDown", "a replica is killed")
-    finds("BusMembersMissing", "it is no longer heard")
-    family.restart(OTHER_REPLICA)
+def try_lost_writes(group: Monitored, nodes: list[Node]) -> None:
+    master, *replicas = roles(nodes)
+    until("the replicas to catch up", lambda: all(replica.offset() == master.offset() for replica in replicas))
+    master.call("ACL", "SETUSER", "default", "-psync", "-sync")
+    master.call("CLIENT", "KILL", "TYPE", "replica")
+    master.call("SET", "unreplicated", "value")
+    with master.paused():
+        until("a failover", lambda: any(replica.info()["role"] == "master" for replica in replicas))
+    group.fires("a master is replaced before its replicas have received a write", "WritesLost", "FailedOver")
+    until("the permissions to be restored", lambda: master.call("ACL", "SETUSER", "default", "+@all"))
 
-    for sentinel in SENTINELS[1:]:
-        family.signal(sentinel, signal.SIGKILL)
-    finds("QuorumLost", "two of three sentinels are killed")
-    family.signal(MASTER, signal.SIGKILL)
-    finds("NoMaster", "then the master is killed")
-    finds("WritesUnavailable", "no failover is possible")
-    finds("ReplicaWithoutMaster", "its replicas have nobody to follow")
-    for sentinel in SENTINELS[1:]:
-        family.restart(sentinel)
-    finds("FailedOver", "the sentinels are back and choose another master")
 
-    family.nodes["demo-process"].process.terminate()
-    finds("ScrapeFailed", "the demo is stopped, including its console")
+def try_quorum(group: Monitored, nodes: list[Node], sentinel_port: int) -> None:
+    def configure(servers: list[Node], name: str, value: str) -> None:
+        for server in servers:
+            server.call("CONFIG", "SET", name, value)
 
-    if untried:
-        raise SystemExit("Not tried: " + ", ".join(sorted(untried)))
-    print(f"All {count} rules find what they are for.")
+    master, *replicas = roles(nodes)
+    configure(replicas, "write-quorum-member", "no")
+    vedette_command("group", "set", "write-quorum", "majority", "--node", f"{master.address}:{sentinel_port}")
+    group.fires("no replica may join the in-sync set", "QuorumNotActive")
+    configure(replicas[:1], "write-quorum-member", "yes")
+    group.fires("only one of them may", "QuorumReplicaOutOfSync")
+    configure(replicas, "write-quorum-member", "yes")
+    until("three in-sync copies", lambda: len(group.query("vedette_quorum_in_sync_count == 3")) == 3
+          and group.query('vedette_quorum_status{status="ok"}') and len(group.query("vedette_voter_group_reachable == 3")) == 3)
+
+    master, *replicas = roles(nodes)
+    configure(replicas, "replica-priority", "0")
+    master.kill()
+    group.fires("the master's node is killed", "ScrapeFailed", "NodeDown", "BusMembersMissing", "VoterUnreachable")
+    group.fires("no replica may replace it", "NoMaster", "WritesUnavailable", "QuorumGroupBlocked", "ReplicaWithoutMaster")
+    configure(replicas, "replica-priority", "100")
+    group.fires("a replica replaces it", "QuorumNoSpareCopy")
+
+    master, replica = roles(replicas)
+    replica.kill()
+    with master.connect() as writer:
+        writer.send([("SET", "held", "value")])
+        group.fires("a second node is killed", "QuorumWritesBlocked", "VoterMajorityLost", "QuorumLost")
+
+
+def try_nodes(group: Monitored) -> None:
+    sentinel_port = free_port()
+    nodes = start_nodes(group, sentinel_port)
+    group.fires("Prometheus has no target", "NoMetrics")
+    group.scrape(nodes)
+    for node in nodes:
+        node.ready()
+    group.await_quiet(len(nodes), "vedette_shard_survives_host_loss == 1")
+    try_servers(group, nodes)
+    try_lost_writes(group, nodes)
+    try_quorum(group, nodes, sentinel_port)
+
+
+def try_cluster(cluster: Monitored) -> None:
+    servers = [cluster.server(vedette(), "cluster-enabled yes", "cluster-node-timeout 3000", f"metrics-port {cluster.metrics_port}",
+                              *(f"{name} {cluster.network.address(host)}" for name in ("metrics-bind", "cluster-announce-ip")),
+                              host=host) for host in ("n1", "n2", "n3")]
+    cluster.scrape(servers)
+    vedette_command("cluster", "create", "--replicas", 0, *(server.ready().endpoint for server in servers))
+    cluster.await_quiet(len(servers), "redis_cluster_state == 1")
+
+    source, target, _ = servers
+    target.call("CLIENT", "PAUSE", 600_000, "WRITE")
+    source.call("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", 0, 99, "NODE", target.call("CLUSTER", "MYID"))
+    cluster.fires("the target of a migration is paused", "ClusterMigrationSlow")
+    target.call("CLIENT", "UNPAUSE")
+
+    leader = info_fields(source.call("CLUSTER", "VOTERS"))["leader"]
+    follower = next(server for server in servers if not leader.startswith(server.address + ":"))
+    follower.call("ACL", "SETUSER", "default", "-control")
+    cluster.fires("a master refuses the voters", "ClusterDown", "ClusterMapOutdated")
+    follower.kill()
+    cluster.fires("it is killed, and has no replica", "ClusterSlotsUnavailable")
+
+
+PARTS = {"nodes": (try_nodes, ["alerts.yml", "quorum-alerts.yml"]), "cluster": (try_cluster, ["cluster-alerts.yml"])}
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--only", choices=list(PARTS), help="start only this deployment, and try only its rules")
+    parser.add_argument("--limit", type=float, default=LIMIT_S, metavar="SECONDS", help="wait this long for each alert")
+    parser.add_argument("--keep", action="store_true", help="keep the directories with all logs")
+    arguments = parser.parse_args()
+    if not shutil.which("prometheus"):
+        raise SystemExit("prometheus is not installed")
+    interrupt_on_signals()
+    # With these options, MEMORY PURGE causes a full GC pause.
+    full_gc = " -XX:-ExplicitGCInvokesConcurrent -Dvedette.concurrent.gc=false"
+    os.environ["VEDETTE_JAVA_OPTS"] = os.environ.get("VEDETTE_JAVA_OPTS", "") + full_gc
+    for name in [arguments.only] if arguments.only else PARTS:
+        attempt, files = PARTS[name]
+        with Monitored(files, arguments.limit, arguments.keep) as deployment:
+            attempt(deployment)
+            require(not deployment.untried, "These alerts have not fired: " + ", ".join(sorted(deployment.untried)))
+        print(f"Every alert in {' and '.join(files)} has fired.", flush=True)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()
