@@ -63,7 +63,7 @@ test-first-round:
 
 test-system: test ## Then run the rest of .ci/run on the same build. `make -o test test-system` repeats only that rest.
 	@rm -f target/not-run
-	@$(MAKE) --no-print-directory -k timed-test-modules timed-test-programs timed-test-two-at-a-time timed-test-stability-round; status=$$?; \
+	@$(MAKE) --no-print-directory -k timed-test-modules timed-test-programs timed-test-alerts-round timed-test-two-at-a-time timed-test-stability-round; status=$$?; \
 		$(MAKE) --no-print-directory test-times; scripts/phase.sh; scripts/needs.sh report && exit $$status
 
 timed-%:
@@ -92,6 +92,10 @@ test-history-round-servers test-history-round-nodes:
 test-stability-round:
 	@$(TOOLS) if $(foreach need,namespaces python environments redis,$(NEED) $(need) 'the check for false failovers' &&) true; then \
 		$(KEEP_BUILD) system-tests/check_stability.py --seconds 6 --megabytes 32; fi
+
+test-alerts-round:
+	@$(TOOLS) if $(foreach need,linux python promtool,$(NEED) $(need) 'the alerts in Prometheus' &&) true; then \
+		$(KEEP_BUILD) VEDETTE_JAVA_OPTS=-XX:TieredStopAtLevel=1 examples/monitoring/try-alerts.py --only nodes; fi
 
 test-upgrade-round:
 	@$(TOOLS) if $(NEED) namespaces 'the rolling upgrade' && $(NEED) python 'the rolling upgrade'; then \

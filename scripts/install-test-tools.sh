@@ -52,7 +52,7 @@ fi
 # Debian has promtool only in the package of the Prometheus service, so it is extracted from there.
 if lacks promtool && command -v apt-get > /dev/null; then
   (cd "$VEDETTE_TOOLS" && { apt-get download -q prometheus || { apt-get update -q && apt-get download -q prometheus; }; } \
-    && dpkg-deb --fsys-tarfile prometheus_*.deb | tar -x --strip-components=2 ./usr/bin/promtool)
+    && dpkg-deb --fsys-tarfile prometheus_*.deb | tar -x --strip-components=2 ./usr/bin/promtool ./usr/bin/prometheus)
   rm -f "$VEDETTE_TOOLS"/prometheus_*.deb
 fi
 

@@ -53,8 +53,8 @@ probe() {
       remedy="JDK 17. Set JAVA17_HOME, or run 'make tools' with micromamba on PATH."
       [ -x "${JAVA17_HOME:-/none}/bin/javac" ] ;;
     promtool)
-      remedy="promtool, which comes with Prometheus. Install it, or run 'make tools' on Debian."
-      promtool --version ;;
+      remedy="Prometheus, with its promtool. Install it, or run 'make tools' on Debian."
+      prometheus --version && promtool --version ;;
     flake8 | mypy | shellcheck)
       remedy="$1. $tools"
       "$1" --version ;;
