@@ -201,9 +201,9 @@ class ConsoleContractIT {
 
     @Test
     void wrongArgumentsAreNamed() throws Exception {
-        try (RunningProgram console = console("--node", "nonsense")) {
+        try (RunningProgram console = console("--node", "host:nonsense")) {
             assertEquals(2, console.awaitExit());
-            assertTrue(console.err().startsWith("not an address host:port: 'nonsense'\n"), console.err());
+            assertTrue(console.err().startsWith("not an address host:port: 'host:nonsense'\n"), console.err());
         }
         try (RunningProgram console = console("--cluster-config", "missing.xml")) {
             assertEquals(1, console.awaitExit());
