@@ -1,5 +1,6 @@
 package dev.vedette.tools.command;
 
+import org.jspecify.annotations.Nullable;
 import dev.vedette.syntax.TerminalText;
 import java.io.PrintWriter;
 
@@ -16,6 +17,13 @@ public final class EscapingWriter extends PrintWriter {
     /** Returns the writer for the tool's own control characters. */
     static PrintWriter unescaped(PrintWriter writer) {
         return writer instanceof EscapingWriter escaping ? escaping.screen : writer;
+    }
+
+    /** Passes a line on in one call, so that the lines of two threads do not mix. */
+    @Override
+    public void println(@Nullable String line) {
+        screen.println(TerminalText.escape(String.valueOf(line)));
+        screen.flush();
     }
 
     @Override
