@@ -887,7 +887,8 @@ class OperatingBrowserIT {
         browser.awaitEqual("the in-sync set", 3, () -> browser.all("#in-sync a").size());
         family.plan().sentinelNodes().subList(1, 3).forEach(family::stop);
         browser.awaitText("#headline", "No failover is possible");
-        browser.awaitText("#quorum", "No voter majority");
+        browser.awaitText("#quorum", "No failover is possible");
+        browser.awaitText("#quorum", "1 of 3 reachable");
         family.plan().servers().stream()
                 .filter(server -> server.port() == replica)
                 .forEach(family::stop);
