@@ -21,7 +21,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** A subcommand that sends one SENTINEL NODE command. */
-@Command(preprocessor = ConnectionOptions.ShortHelp.class, modelTransformer = NodeRequest.DashedValues.class)
+@Command(
+        preprocessor = ConnectionOptions.ShortHelp.class,
+        modelTransformer = NodeRequest.DashedValues.class,
+        footer = "%nGive --node any running node, with its --sentinel-port if that is not 26379.")
 abstract class NodeRequest extends Tool {
 
     private static final int REDIRECTS_MAX = 3;
@@ -33,6 +36,12 @@ abstract class NodeRequest extends Tool {
 
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     boolean help;
+
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Print version information and exit.")
+    boolean version;
 
     /** Takes a rule such as {@code -append} for a parameter, instead of for {@code -a} with a password. */
     static final class DashedValues implements CommandLine.IModelTransformer {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "restore",
         preprocessor = ConnectionOptions.ShortHelp.class,
         description = {
-            "Replaces the data of a running server, replication group or cluster (--node, --sentinel or their variables), after backing it up.",
+            "Replaces the data of a running server, replication group or cluster (--node, --socket, --sentinel or their variables), after backing it up.",
             "With --dir or --config, restores into the directory of a stopped server, and keeps the previous files in a subdirectory."
         })
 public final class RestoreCommand extends Tool {
