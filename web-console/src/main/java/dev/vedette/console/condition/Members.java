@@ -30,7 +30,7 @@ record Members(
 
     static Members of(DeploymentView all) {
         List<ShardMap> maps = all.shardMaps();
-        Set<String> mapped = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
+        Set<String> mapped = ShardMap.idsOf(maps);
         List<NodeView> spares = all.spares();
         List<NodeView> undecided = all.nodes().stream()
                 .filter(node -> !maps.isEmpty() && node.isResponsive() && node.isClusterNode())

@@ -40,7 +40,7 @@ final class ShardConditions {
                         Severity.ALERT, "slots-unassigned", ids, "slots", SlotSet.SLOTS - map.assignedSlots()));
             }
         }
-        Set<String> mapped = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
+        Set<String> mapped = ShardMap.idsOf(maps);
 
         add(
                 found,

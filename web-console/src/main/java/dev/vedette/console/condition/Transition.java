@@ -8,7 +8,6 @@ import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -105,7 +104,7 @@ enum Transition {
     /** Returns the servers of each cluster, and those of each group outside the clusters. */
     private static List<List<NodeView>> deployments(DeploymentView view, List<FamilyGroup> groups) {
         List<ShardMap> maps = view.shardMaps();
-        Set<String> sharded = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
+        Set<String> sharded = ShardMap.idsOf(maps);
         return Stream.concat(
                         maps.stream()
                                 .map(map -> map.ids()

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +88,7 @@ public record DeploymentView(
      * whose own map does not list its ID is not among them, because the ID is then a second address of a member.
      */
     public List<NodeView> spares() {
-        Set<String> mapped = shardMaps().stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
+        Set<String> mapped = ShardMap.idsOf(shardMaps());
         return nodes.stream()
                 .filter(node -> !mapped.isEmpty() && !mapped.contains(node.id()))
                 .filter(node -> Stream.ofNullable(node.probed().shards())

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -130,5 +132,10 @@ public record ShardMap(List<Shard> shards) {
 
     public Stream<String> ids() {
         return members().map(Member::id);
+    }
+
+    /** Returns the IDs of the members of all these maps. */
+    public static Set<String> idsOf(List<ShardMap> maps) {
+        return maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
     }
 }
