@@ -10,7 +10,6 @@ import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,12 +83,14 @@ final class PromotionGate {
 
     /** With a write quorum, a server that is probably down has no confirmed write to add, so no client waits for it. */
     private List<CatchUp.Source> sources(ClusterMap map, Shard was, Shard shard) {
-        return map.replicasOf(shard).stream()
-                .flatMap(node -> Stream.of(source(node, was, shard))
-                        .filter(source -> source.probablyUp()
-                                || shard.phase() != Shard.Phase.ENFORCED
-                                || shard.inSyncCopyOf(node.id()) != null))
-                .toList();
+        List<CatchUp.Source> sources = new ArrayList<>();
+        for (Node node : map.replicasOf(shard)) {
+            CatchUp.Source source = source(node, was, shard);
+            if (source.probablyUp() || shard.phase() != Shard.Phase.ENFORCED || shard.inSyncCopyOf(node.id()) != null) {
+                sources.add(source);
+            }
+        }
+        return sources;
     }
 
     private void begin(ClusterMap map, Shard shard, List<CatchUp.Source> sources) {

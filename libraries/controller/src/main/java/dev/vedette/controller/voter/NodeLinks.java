@@ -187,8 +187,9 @@ public final class NodeLinks {
                 if (result.succeeded()) {
                     refusal = pollFailure == null ? refusal : null;
                     received(result.result());
-                    if (pauseMs() > 0) {
-                        platform.after(pauseMs(), this::poll);
+                    long pauseMs = pauseMs();
+                    if (pauseMs > 0) {
+                        platform.after(pauseMs, this::poll);
                     } else {
                         poll();
                     }

@@ -26,7 +26,10 @@ final class ProposalRelay {
      * @param open all changes that are currently wanted
      */
     List<MapChange> due(Collection<MapChange> open, ClusterMap map, boolean leading, long nowMs) {
-        dueMs.keySet().retainAll(leading && !wasLeading ? List.of() : open);
+        if (leading && !wasLeading) {
+            dueMs.clear();
+        }
+        dueMs.keySet().retainAll(open);
         wasLeading = leading;
         List<MapChange> due = new ArrayList<>();
         for (MapChange change : open) {
