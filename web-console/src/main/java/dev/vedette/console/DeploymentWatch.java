@@ -39,10 +39,10 @@ final class DeploymentWatch {
     /** The finest resolution of the history. A watch that is not alert builds one view per row. */
     private static final long FINEST_ROW_MILLIS = 2000;
 
-    /** Uses the state. */
+    /** Receives the views of the deployment. */
     interface Observer {
 
-        /** Returns whether someone is looking, or there is a problem. The watch then runs at its full rate. */
+        /** Returns whether the console is in use, or there is a problem. The watch then runs at its full rate. */
         boolean needsFullRate();
 
         /** Receives the view of a tick. */

@@ -58,8 +58,8 @@ final class ProcessRunner implements NodeRunner {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output(node).toFile());
-        // The demo builds the AOT caches itself, after all nodes have started.
         ToolVariables.ALL.forEach(builder.environment()::remove);
+        // The demo builds the AOT caches itself, after all nodes have started.
         builder.environment().put(BackgroundBuild.SUPPRESS_VARIABLE, "1");
         if (node.kind() == Kind.SERVER) {
             builder.environment().putIfAbsent(JAVA_OPTIONS, SMALL_HEAP);

@@ -22,7 +22,8 @@ import java.util.function.Function;
  *
  * <p>Event reports and log lines bypass the queue. They do not affect votes, and clients that wait for +switch-master
  * should not wait for the disk. So does {@link Effect.DisconnectClients}, which must not hit the clients that follow that event.
- * {@link Effect.Promote} depends on the Raft log, and not on this file. Probes do not wait for a save either, or a slow disk would look like a failure of the monitored servers.
+ * {@link Effect.Promote} depends on the Raft log, and not on this file. Probes do not wait for a save either, or
+ * a slow disk would look like a failure of the monitored servers.
  */
 public final class EffectQueue {
 

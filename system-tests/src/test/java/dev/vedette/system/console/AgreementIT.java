@@ -221,7 +221,7 @@ class AgreementIT {
                             .anyMatch(server -> send(server, "SET", key, "value")));
         }
 
-        /** Does what the remedy says, to the nodes that the problem names. */
+        /** Applies the problem's remedy to its nodes. */
         private void follow(Condition problem) {
             String remedy = problem.advice().text();
             Stream.concat(redis.servers().stream(), redis.sentinels().stream())

@@ -109,12 +109,12 @@ final class HealthProperty {
         }
     }
 
-    private void assertStatusAgrees(String what) {
+    private void assertStatusAgrees(String stage) {
         List<String> seeds = Stream.concat(deployment.sentinels().stream(), Stream.of(deployment.first()))
                 .map(Node::address)
                 .toList();
         Eventually.holds(
-                "vedette status agrees with the console (" + what + ")",
+                "vedette status agrees with the console (" + stage + ")",
                 () -> assertEquals(
                         console.status(seeds).health().label(),
                         console.get("state").getString("health")));

@@ -152,7 +152,7 @@ public class DeploymentOptions {
         return true;
     }
 
-    /** Returns whether the environment's login is meant for all of these addresses. If a password is not, tells the operator. */
+    /** Returns whether the environment's login is meant for all of these addresses. Prints a note if it withholds a password. */
     public final boolean mayInheritLogin(List<String> addresses) {
         Environment variables = Objects.requireNonNull(environment, "resolved");
         List<String> own = Stream.of(ToolVariables.NODE, ToolVariables.SENTINEL)

@@ -75,7 +75,7 @@ public record Environment(Map<String, String> variables) {
                 .toList();
     }
 
-    /** A certificate file turns ToolVariables.TLS on, unless {@link ToolVariables#TLS} says otherwise. */
+    /** A certificate file turns TLS on, unless {@link ToolVariables#TLS} turns it off. */
     boolean usesTls() throws ToolException {
         String value = text(ToolVariables.TLS);
         return switch (value == null ? null : value.toLowerCase(Locale.ROOT)) {

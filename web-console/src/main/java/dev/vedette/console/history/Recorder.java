@@ -56,7 +56,7 @@ public final class Recorder {
     /** The sequence number of the first event that is not on disk yet. */
     private long nextEvent;
 
-    /** The time of the latest chart row on disk at the start; 0 if there is none. */
+    /** The timestamp of the last chart row loaded at startup, or 0. */
     private long restoredMillis;
 
     public Recorder(Vertx vertx, ConsoleSettings options, long nowMillis, System.Logger log) {

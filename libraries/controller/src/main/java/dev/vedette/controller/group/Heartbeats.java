@@ -102,7 +102,7 @@ final class Heartbeats {
         long delayMs;
 
         private long beats;
-        private long heardMs;
+        private long receivedMs;
         private double longestDelayMs;
         private long expectedPauseMs;
         private boolean kernelReplies;
@@ -128,7 +128,7 @@ final class Heartbeats {
                 if (result.succeeded()) {
                     linked = true;
                     retryMs = FIRST_RETRY_MS;
-                    heard(result.result());
+                    received(result.result());
                     request();
                     return;
                 }
@@ -142,14 +142,14 @@ final class Heartbeats {
             });
         }
 
-        private void heard(Beat beat) {
+        private void received(Beat beat) {
             if (!isWatched()) {
                 return;
             }
             // An outage is not a usual delay, so each delay counts only up to the permitted one.
-            long measuredMs = beats++ == 0 ? 0 : Math.min(platform.nowMs() - heardMs - PERIOD_MS, permittedMs());
+            long measuredMs = beats++ == 0 ? 0 : Math.min(platform.nowMs() - receivedMs - PERIOD_MS, permittedMs());
             longestDelayMs = Math.max(longestDelayMs * DECAY_PER_BEAT, (double) measuredMs);
-            heardMs = platform.nowMs();
+            receivedMs = platform.nowMs();
             expectedPauseMs = beat.expectedPauseMs();
             delayMs = 0;
             kernelReplies = false;
@@ -171,7 +171,7 @@ final class Heartbeats {
         private void step() {
             delayMs += STEP_MS;
             if (delayMs == PROBE_AFTER_MS) {
-                transport.request(address, probe, new Empty()).onSuccess(this::heard);
+                transport.request(address, probe, new Empty()).onSuccess(this::received);
                 if (expectedPauseMs > permittedMs()) {
                     transport.probePort(address).onSuccess(_ -> kernelReplies = delayMs > 0);
                 }
