@@ -1,8 +1,8 @@
 package dev.vedette.tools.command;
 
-import org.jspecify.annotations.Nullable;
 import dev.vedette.syntax.TerminalText;
 import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
 
 /** A tool's standard output or standard error. It passes all text through {@link TerminalText#escape}, and flushes each line. */
 public final class EscapingWriter extends PrintWriter {
