@@ -37,6 +37,8 @@
     <module>libraries/lua</module>
     <module>libraries/client</module>
     <module>libraries/forward</module>
+    <module>libraries/messages</module>
+    <module>libraries/health</module>
     <module>store-verticle</module>
     <module>extensions/json</module>
     <module>extensions/probabilistic</module>
@@ -156,6 +158,8 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-process</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-messages</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-health</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-membership</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-training</artifactId><version>${project.version}</version></dependency>

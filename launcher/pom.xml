@@ -34,6 +34,8 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-messages</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-health</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-node</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>

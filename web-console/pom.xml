@@ -24,6 +24,8 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-messages</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-health</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-common</artifactId></dependency>

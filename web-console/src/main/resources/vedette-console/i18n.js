@@ -1,4 +1,4 @@
-// Translation by message code and parameters; a change of language reloads the page. The catalogs are in messages/.
+// Translation by message code and parameters; a change of language reloads the page. The catalogs are in libraries/messages.
 // In a template, {name} inserts a parameter, and {name|one|other} picks a plural form in which # is the number.
 
 const PLACEHOLDER = /\{(\w+)(?:\|([^|}]*)\|([^|}]*))?\}/g;

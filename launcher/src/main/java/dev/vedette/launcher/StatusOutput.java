@@ -1,9 +1,9 @@
 package dev.vedette.launcher;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.Condition;
-import dev.vedette.console.condition.ShardHealth;
 import dev.vedette.console.status.StatusReport;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.Condition;
+import dev.vedette.health.ShardHealth;
 import dev.vedette.tools.command.Table;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

@@ -37,7 +37,7 @@ class DirectionsTest {
     private static final String SENTINEL = "dev.vedette.sentinel..";
     private static final String CONSOLE = "dev.vedette.console..";
     private static final String LIBRARIES =
-            "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client|forward|socket]..";
+            "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client|forward|socket|messages|health]..";
     private static final String EXTENSIONS = "dev.vedette.[json|probabilistic|search|timeseries|vectorset|array]..";
     private static final String EXTENSION_INTERFACE = "dev.vedette.store.extension";
     private static final String LAUNCHER =

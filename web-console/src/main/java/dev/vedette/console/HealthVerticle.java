@@ -1,7 +1,7 @@
 package dev.vedette.console;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.observe.DeploymentView;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.view.DeploymentView;
 import dev.vedette.wire.tls.TlsException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -3,11 +3,11 @@ package dev.vedette.system.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.console.ConsoleOptions;
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.Condition;
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
 import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.Condition;
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;

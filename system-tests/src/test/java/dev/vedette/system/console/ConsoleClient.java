@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleVerticle;
-import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.status.Reading;
 import dev.vedette.console.status.StatusReport;
+import dev.vedette.health.Assessment;
 import dev.vedette.net.TrustedHosts;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;

@@ -2,7 +2,7 @@ package dev.vedette.console.access;
 
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Role;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.ext.auth.hashing.HashingStrategy;
 import java.util.Base64;
 import java.util.Map;

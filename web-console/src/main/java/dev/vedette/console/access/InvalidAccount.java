@@ -1,6 +1,6 @@
 package dev.vedette.console.access;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 
 /** Rejects a change to the users, with a message that the page can translate. */
 final class InvalidAccount extends IllegalArgumentException {

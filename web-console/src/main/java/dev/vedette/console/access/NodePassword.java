@@ -9,7 +9,7 @@ import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.HostedSettings;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

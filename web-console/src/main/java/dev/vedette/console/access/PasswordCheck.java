@@ -3,7 +3,7 @@ package dev.vedette.console.access;
 import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.UserId;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;

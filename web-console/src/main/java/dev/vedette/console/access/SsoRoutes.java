@@ -5,7 +5,7 @@ import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.UserId;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.OpenIdSettings;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;

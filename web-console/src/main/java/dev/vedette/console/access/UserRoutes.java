@@ -5,7 +5,7 @@ import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

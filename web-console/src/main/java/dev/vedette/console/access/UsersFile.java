@@ -1,9 +1,9 @@
 package dev.vedette.console.access;
 
 import dev.vedette.console.api.Role;
-import dev.vedette.console.text.Message;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.PrivateFiles;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
 import dev.vedette.syntax.UnreadableTextException;

@@ -1,6 +1,6 @@
 package dev.vedette.console.api;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

@@ -1,6 +1,6 @@
 package dev.vedette.console.api;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import org.jetbrains.annotations.ApiStatus;

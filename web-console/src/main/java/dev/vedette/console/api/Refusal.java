@@ -1,6 +1,6 @@
 package dev.vedette.console.api;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An expected failure of a request. Its message is shown to the user. */

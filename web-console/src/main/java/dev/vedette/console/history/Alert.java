@@ -1,7 +1,7 @@
 package dev.vedette.console.history;
 
-import dev.vedette.console.condition.Condition;
-import dev.vedette.console.condition.ConditionJson;
+import dev.vedette.health.Condition;
+import dev.vedette.health.ConditionJson;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 

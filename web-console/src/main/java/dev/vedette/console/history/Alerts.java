@@ -1,11 +1,11 @@
 package dev.vedette.console.history;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.Condition;
-import dev.vedette.console.condition.Headline;
-import dev.vedette.console.condition.ShardHealth;
-import dev.vedette.console.observe.DeploymentView;
-import dev.vedette.console.observe.FailoverRecord;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.Condition;
+import dev.vedette.health.Headline;
+import dev.vedette.health.ShardHealth;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.FailoverRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

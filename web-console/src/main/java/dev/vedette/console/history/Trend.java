@@ -1,7 +1,7 @@
 package dev.vedette.console.history;
 
-import dev.vedette.console.observe.DeploymentView;
-import dev.vedette.console.observe.NodeView;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.info.InfoFields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

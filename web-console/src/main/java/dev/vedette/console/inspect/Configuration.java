@@ -6,7 +6,7 @@ import dev.vedette.console.api.Secrets;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.observe.NodeView;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

@@ -6,7 +6,7 @@ import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;

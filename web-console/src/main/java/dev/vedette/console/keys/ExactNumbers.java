@@ -2,7 +2,7 @@ package dev.vedette.console.keys;
 
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

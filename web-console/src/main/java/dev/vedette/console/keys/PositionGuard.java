@@ -3,7 +3,7 @@ package dev.vedette.console.keys;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.ShardHealth;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.ShardHealth;
 import dev.vedette.metrics.Samples;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.condition.Assessment;
 import dev.vedette.console.observe.DeploymentState;
-import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.settings.HealthSource;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.view.DeploymentView;
 import dev.vedette.metrics.MonitoringRoutes;
 import dev.vedette.wire.tls.CertificateInfo;
 import io.vertx.core.Context;

@@ -1,6 +1,6 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.observe.FailoverRecord;
+import dev.vedette.health.view.FailoverRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

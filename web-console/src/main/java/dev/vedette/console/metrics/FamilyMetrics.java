@@ -1,8 +1,8 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.observe.DeploymentView;
-import dev.vedette.console.observe.NodeView;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.metrics.InfoMetrics;
 import dev.vedette.metrics.Samples;
 import dev.vedette.wire.tls.CertificateInfo;

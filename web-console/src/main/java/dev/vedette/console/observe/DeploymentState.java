@@ -1,8 +1,15 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.client.topology.ShardMap;
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.MemberList;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.Probed;
+import dev.vedette.health.view.SeenEvent;
 import dev.vedette.info.InfoFields;
+import dev.vedette.messages.Message;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
@@ -76,7 +83,7 @@ public final class DeploymentState {
     /** IDs of the configured nodes. */
     private final Set<String> expected = new HashSet<>();
 
-    private final Map<String, SentinelPoller.MemberList> memberLists = new HashMap<>();
+    private final Map<String, MemberList> memberLists = new HashMap<>();
 
     /** Master names whose member list is outdated, because the latest query failed. */
     private final Set<String> outdatedLists = new HashSet<>();
@@ -237,9 +244,9 @@ public final class DeploymentState {
     }
 
     /** Records a sentinel's list of a replication group's members. */
-    public void recordMemberList(SentinelPoller.MemberList memberList, long nowMillis) {
+    public void recordMemberList(MemberList memberList, long nowMillis) {
         outdatedLists.remove(memberList.name());
-        for (SentinelPoller.Entry sentinel : memberList.sentinels()) {
+        for (MemberList.Entry sentinel : memberList.sentinels()) {
             TrackedNode node = nodes.get(sentinel.id());
             if (node != null && node.info.sections().isEmpty()) {
                 node.kind = NodeStatus.SENTINEL;
@@ -319,7 +326,7 @@ public final class DeploymentState {
     /** Returns the addresses of the nodes that sentinels list, except those that report on the event bus. */
     public List<String> listedBySentinels(long nowMillis) {
         return memberLists.values().stream()
-                .flatMap(SentinelPoller.MemberList::ids)
+                .flatMap(MemberList::ids)
                 .distinct()
                 .filter(id -> !isOnBus(id, nowMillis))
                 .limit(NODES_MAX)
@@ -365,7 +372,7 @@ public final class DeploymentState {
     /** Removes the unreachable nodes that are no longer members, or have been unreachable for too long. */
     private void forgetRetired(long nowMillis) {
         Set<String> listed = Stream.concat(
-                        memberLists.values().stream().flatMap(SentinelPoller.MemberList::ids), inShardMaps(nowMillis))
+                        memberLists.values().stream().flatMap(MemberList::ids), inShardMaps(nowMillis))
                 .collect(Collectors.toSet());
         nodes.values().stream().filter(node -> listed.contains(node.id)).forEach(node -> node.listedMillis = nowMillis);
         if (hasShardMap() && nodes.values().stream().anyMatch(node -> node.silent)) {
@@ -436,7 +443,7 @@ public final class DeploymentState {
     }
 
     private DeploymentView.Family family(String name, String master) {
-        SentinelPoller.MemberList memberList = memberLists.get(name);
+        MemberList memberList = memberLists.get(name);
         return memberList == null
                 ? new DeploymentView.Family(name, master, null, Set.of())
                 : new DeploymentView.Family(

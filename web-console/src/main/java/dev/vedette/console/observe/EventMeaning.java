@@ -1,6 +1,7 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.messages.Message;
 
 /** Explains sentinel events in one sentence each. The catalog has a message {@code sentinel.TYPE} for each known event. */
 final class EventMeaning {

@@ -1,5 +1,7 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.health.view.NodeId;
+
 /**
  * The parsed text of a sentinel event. The format is {@code <type> <name> <ip> <port>}, then {@code @ <master-name>
  * <master-ip> <master-port>} unless the instance is a master, then any further arguments.

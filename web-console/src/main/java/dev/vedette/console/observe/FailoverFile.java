@@ -2,6 +2,7 @@ package dev.vedette.console.observe;
 
 import dev.vedette.file.AtomicFile;
 import dev.vedette.file.PrivateFiles;
+import dev.vedette.health.view.FailoverRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -1,6 +1,8 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.SeenEvent;
+import dev.vedette.messages.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,6 +1,9 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.SeenEvent;
+import dev.vedette.messages.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.client.topology.MasterClaim;
+import dev.vedette.health.view.NodeView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

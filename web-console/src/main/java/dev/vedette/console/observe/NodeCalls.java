@@ -2,6 +2,7 @@ package dev.vedette.console.observe;
 
 import dev.vedette.bus.remote.MemberBus;
 import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;

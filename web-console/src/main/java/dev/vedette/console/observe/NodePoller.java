@@ -5,6 +5,8 @@ import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.Credentials;
 import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.net.TrustedHosts;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
@@ -37,9 +39,6 @@ public final class NodePoller {
 
     /** After this timeout, the connection is closed and the next poll reconnects. */
     static final int ANSWER_TIMEOUT_MILLIS = 3000;
-
-    /** The longest interval for a server in quorum mode or cluster mode, whose health needs recent evidence of commits. */
-    public static final int COMMIT_POLL_MILLIS = 1000;
 
     private static final Pattern FOLLOWS_MAP = Pattern.compile("(?m)^(cluster_enabled:1|quorum_status:\\w+)$");
 
@@ -254,16 +253,16 @@ public final class NodePoller {
     }
 
     /**
-     * Polls immediately, then at the configured interval or {@link #COMMIT_POLL_MILLIS}.
+     * Polls immediately, then at the configured interval or {@link NodeView#COMMIT_POLL_MILLIS}.
      *
      * @param isOnBus tests whether the node at an address reports on the event bus, which makes polling it redundant
      */
     public void start(Predicate<String> isOnBus) {
         probes.forEach(Probe::poll);
-        boolean slow = options.pollMillis() > COMMIT_POLL_MILLIS;
+        boolean slow = options.pollMillis() > NodeView.COMMIT_POLL_MILLIS;
         pollEvery(options.pollMillis(), probe -> (!slow || !probe.followsMap) && !isOnBus.test(probe.address));
         if (slow) {
-            pollEvery(COMMIT_POLL_MILLIS, probe -> probe.followsMap && !isOnBus.test(probe.address));
+            pollEvery(NodeView.COMMIT_POLL_MILLIS, probe -> probe.followsMap && !isOnBus.test(probe.address));
         }
     }
 

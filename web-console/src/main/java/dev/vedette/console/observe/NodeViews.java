@@ -1,5 +1,10 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.MemberList;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.Probed;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.Collection;
@@ -39,7 +44,7 @@ final class NodeViews {
     }
 
     /** Returns the tracked nodes and the nodes that they or the sentinels list, ordered by host and port. */
-    List<NodeView> build(Collection<SentinelPoller.MemberList> memberLists, long nowMillis) {
+    List<NodeView> build(Collection<MemberList> memberLists, long nowMillis) {
         for (TrackedNode node : nodes.values()) {
             if (!node.isSentinel() && !node.silent) {
                 attached.put(node.id, topology.attachedTo(node));
@@ -202,8 +207,8 @@ final class NodeViews {
     }
 
     /** Adds the remaining nodes that sentinels list. Such a node counts as running if the sentinel can reach it. */
-    private void addListed(Collection<SentinelPoller.MemberList> memberLists) {
-        for (SentinelPoller.MemberList memberList : memberLists) {
+    private void addListed(Collection<MemberList> memberLists) {
+        for (MemberList memberList : memberLists) {
             memberList.replicas().forEach(replica -> {
                 if (views.size() < DeploymentState.NODES_MAX && !views.containsKey(replica.id())) {
                     NodeView.Following following =

@@ -1,5 +1,8 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.NodeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

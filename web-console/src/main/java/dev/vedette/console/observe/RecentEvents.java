@@ -1,7 +1,9 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.SeenEvent;
 import dev.vedette.info.InfoFields;
+import dev.vedette.messages.Message;
 import dev.vedette.wire.bus.SentinelEvent;
 import java.time.Instant;
 import java.util.ArrayDeque;

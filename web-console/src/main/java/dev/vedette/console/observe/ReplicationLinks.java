@@ -1,6 +1,7 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.client.ListedReplica;
+import dev.vedette.health.view.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.health.view.NodeView;
 import dev.vedette.info.InfoFields;
 import java.util.stream.Stream;
 

@@ -2,6 +2,11 @@ package dev.vedette.console.observe;
 
 import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.MemberList;
+import dev.vedette.health.view.MemberList.Entry;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -21,65 +26,6 @@ import java.util.stream.Stream;
  * queries one sentinel per master name, in round-robin order. Runs on the console's event loop.
  */
 public final class SentinelPoller {
-
-    /**
-     * The members of a replication group, according to one sentinel.
-     *
-     * @param name the master name
-     * @param master ID of the master
-     * @param epoch the configuration epoch
-     * @param quorum the number of sentinels that must agree that the master is down
-     * @param quorumProblem why a failover could not be authorized; empty if it could
-     * @param sentinels includes the queried sentinel
-     * @param zoneWarning the zones whose loss would stop a group in quorum mode, in English; may be empty
-     */
-    public record MemberList(
-            String name,
-            String master,
-            long epoch,
-            long quorum,
-            String quorumProblem,
-            List<Entry> replicas,
-            List<Entry> sentinels,
-            String zoneWarning) {
-
-        public MemberList(
-                String name,
-                String master,
-                long epoch,
-                long quorum,
-                String quorumProblem,
-                List<Entry> replicas,
-                List<Entry> sentinels) {
-            this(name, master, epoch, quorum, quorumProblem, replicas, sentinels, "");
-        }
-
-        /** Returns the IDs of the master, the replicas and the sentinels. */
-        Stream<String> ids() {
-            return Stream.concat(
-                    Stream.of(master),
-                    Stream.concat(replicas.stream(), sentinels.stream()).map(Entry::id));
-        }
-    }
-
-    /**
-     * A listed node.
-     *
-     * @param id {@code host:port}
-     * @param alive whether the sentinel can reach the node
-     * @param runId empty if the sentinel does not know it
-     * @param priority a replica's priority as the sentinel last read it; -1 if unknown
-     */
-    public record Entry(String id, boolean alive, String runId, long priority) {
-        public Entry(String id, boolean alive) {
-            this(id, alive, "", -1);
-        }
-
-        /** Returns whether this entry describes the node, under any address. */
-        public boolean is(NodeView node) {
-            return id.equals(node.id()) || !runId.isEmpty() && runId.equals(node.runId());
-        }
-    }
 
     private final NodeCalls calls;
     private final Supplier<NodeLogin> login;

@@ -1,6 +1,9 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.client.topology.ShardMap;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.SeenEvent;
 import dev.vedette.topology.SlotRange;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,7 +1,11 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.Probed;
+import dev.vedette.health.view.QuorumFields;
 import dev.vedette.info.InfoFields;
+import dev.vedette.messages.Message;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.vedette.console.operate;
 
-import dev.vedette.console.observe.QuorumFields;
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.QuorumFields;
+import dev.vedette.messages.Message;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,7 +4,7 @@ import dev.vedette.client.Endpoint;
 import dev.vedette.client.topology.MasterClaim;
 import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.console.client.NodeSession;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.util.Comparator;

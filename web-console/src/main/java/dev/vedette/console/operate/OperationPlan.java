@@ -1,6 +1,6 @@
 package dev.vedette.console.operate;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

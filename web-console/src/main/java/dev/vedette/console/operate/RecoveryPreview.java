@@ -1,8 +1,8 @@
 package dev.vedette.console.operate;
 
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
+import dev.vedette.messages.Message;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
+import dev.vedette.messages.Message;
 import java.util.Map;
 
 /** Builds the plans for all operations except failover. Each plan applies to {@link Situation#target}. */

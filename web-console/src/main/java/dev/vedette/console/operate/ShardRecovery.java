@@ -1,10 +1,10 @@
 package dev.vedette.console.operate;
 
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.observe.FamilyGroup;
-import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.settings.Addresses;
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.FamilyGroup;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import io.vertx.core.Future;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;

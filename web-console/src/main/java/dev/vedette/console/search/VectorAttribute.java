@@ -5,7 +5,7 @@ import static dev.vedette.console.client.ReplyFields.field;
 
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.nio.ByteBuffer;

@@ -9,7 +9,7 @@ import dev.vedette.console.client.Nodes;
 import dev.vedette.console.shards.ClusterTools.Operation;
 import dev.vedette.console.shards.ClusterTools.Preview;
 import dev.vedette.console.shards.ClusterTools.Task;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Context;

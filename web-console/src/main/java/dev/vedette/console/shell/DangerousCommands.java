@@ -2,8 +2,8 @@ package dev.vedette.console.shell;
 
 import dev.vedette.console.api.Secrets;
 import dev.vedette.console.client.Escapes;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import java.util.List;
 import java.util.Locale;

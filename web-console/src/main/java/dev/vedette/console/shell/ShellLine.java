@@ -1,7 +1,7 @@
 package dev.vedette.console.shell;
 
 import dev.vedette.console.api.Refusal;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.UserId;
 import dev.vedette.console.client.NodeSession;
-import dev.vedette.console.text.Message;
+import dev.vedette.messages.Message;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;

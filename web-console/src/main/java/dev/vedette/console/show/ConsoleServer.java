@@ -6,14 +6,16 @@ import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.metrics.ConsoleMonitoring;
 import dev.vedette.console.observe.DeploymentState;
-import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.messages.Catalog;
+import dev.vedette.messages.Message;
 import dev.vedette.net.KeepAlive;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
@@ -22,6 +24,7 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.FileSystemAccess;
 import io.vertx.ext.web.handler.StaticHandler;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -161,6 +164,12 @@ public final class ConsoleServer {
             Api.refuse(context, 500, Message.of("request.failed"));
         });
         router.errorHandler(413, context -> Api.refuse(context, 413, Message.of("request.too-long")));
+        for (String language : List.of("en", "zh")) {
+            router.get("/messages/" + language + ".json")
+                    .blockingHandler(context -> context.response()
+                            .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                            .end(Catalog.templates(language)));
+        }
         return vertx.executeBlocking(() -> PageDirectory.provide(options.besideHistory("console-pages")))
                 .onSuccess(directory -> router.route()
                         .handler(StaticHandler.create(FileSystemAccess.ROOT, directory.toString())

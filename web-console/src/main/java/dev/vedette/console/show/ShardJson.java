@@ -1,10 +1,10 @@
 package dev.vedette.console.show;
 
 import dev.vedette.client.topology.ShardMap;
-import dev.vedette.console.observe.DeploymentView;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.Probed;
-import dev.vedette.console.observe.SlotMigration;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.Probed;
+import dev.vedette.health.view.SlotMigration;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

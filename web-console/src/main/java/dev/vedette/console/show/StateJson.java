@@ -1,16 +1,16 @@
 package dev.vedette.console.show;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.Condition;
-import dev.vedette.console.condition.ConditionJson;
-import dev.vedette.console.condition.Headline;
 import dev.vedette.console.observe.DeploymentState;
-import dev.vedette.console.observe.DeploymentView;
 import dev.vedette.console.observe.FailoverJson;
-import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.observe.MetricSamples;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.SeenEvent;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.Condition;
+import dev.vedette.health.ConditionJson;
+import dev.vedette.health.Headline;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.SeenEvent;
 import dev.vedette.info.InfoFields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,10 +1,10 @@
 package dev.vedette.console.status;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.ServerRules;
-import dev.vedette.console.observe.NodeId;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.QuorumFields;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.ServerRules;
+import dev.vedette.health.view.NodeId;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.QuorumFields;
 import dev.vedette.net.HostPort;
 import java.util.Comparator;
 import java.util.List;

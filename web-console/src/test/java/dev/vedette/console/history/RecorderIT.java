@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.observe.DeploymentState;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.SeenEvent;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.SeenEvent;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.RecordingLog;

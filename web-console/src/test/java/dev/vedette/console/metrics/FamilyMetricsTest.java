@@ -3,10 +3,10 @@ package dev.vedette.console.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.console.observe.DeploymentState;
-import dev.vedette.console.observe.DeploymentView;
-import dev.vedette.console.observe.FailoverRecord;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.messages.Message;
 import dev.vedette.testkit.PrometheusText;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.Headline;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.Headline;
+import dev.vedette.health.view.DeploymentView;
+import dev.vedette.health.view.MemberList;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.HashMap;
@@ -109,13 +112,13 @@ class CutOffTest {
                 Map.of(MASTER, random.nextInt(10), REPLICA, random.nextInt(10), OWN, random.nextInt(10));
         Set<String> all = Set.of(MASTER, REPLICA);
         state.recordMemberList(
-                new SentinelPoller.MemberList(
+                new MemberList(
                         "m",
                         MASTER,
                         0,
                         2,
                         "",
-                        List.of(new SentinelPoller.Entry(REPLICA, true), new SentinelPoller.Entry(OWN, true)),
+                        List.of(new MemberList.Entry(REPLICA, true), new MemberList.Entry(OWN, true)),
                         List.of()),
                 nowMillis);
         pass(20_000, true, phases, all);

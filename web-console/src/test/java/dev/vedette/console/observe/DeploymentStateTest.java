@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.Headline;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.Headline;
+import dev.vedette.health.view.MemberList;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.SeenEvent;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import java.util.List;
@@ -285,13 +288,13 @@ class DeploymentStateTest {
         assertEquals("", node("127.0.0.1:6380").replacedBy());
         server("127.0.0.1:6379", "role:slave", "master_host:127.0.0.1", "master_port:6380", "master_link_status:up");
         state.recordMemberList(
-                new SentinelPoller.MemberList(
+                new MemberList(
                         "mymaster",
                         "127.0.0.1:6380",
                         1,
                         1,
                         "",
-                        List.of(new SentinelPoller.Entry("127.0.0.1:6379", true)),
+                        List.of(new MemberList.Entry("127.0.0.1:6379", true)),
                         List.of()),
                 nowMillis);
         assertEquals("Healthy", headline().title().text());

@@ -2,7 +2,8 @@ package dev.vedette.console.observe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.messages.Message;
 import dev.vedette.testkit.RecordingLog;
 import dev.vedette.testkit.filesystem.StoredFileContract;
 import io.vertx.core.Vertx;

@@ -3,7 +3,9 @@ package dev.vedette.console.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.console.text.Message;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.SeenEvent;
+import dev.vedette.messages.Message;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;

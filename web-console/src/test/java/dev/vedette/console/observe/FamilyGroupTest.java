@@ -2,6 +2,9 @@ package dev.vedette.console.observe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.health.view.FamilyGroup;
+import dev.vedette.health.view.MemberList;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,14 +45,14 @@ class FamilyGroupTest {
                 NodeView.Via.BUS,
                 1);
         state.recordMemberList(
-                new SentinelPoller.MemberList(
+                new MemberList(
                         "m",
                         "h:2",
                         1,
                         1,
                         "",
-                        List.of(new SentinelPoller.Entry("h:1", false)),
-                        List.of(new SentinelPoller.Entry("h:8", false))),
+                        List.of(new MemberList.Entry("h:1", false)),
+                        List.of(new MemberList.Entry("h:8", false))),
                 1);
         assertEquals(List.of("m[h:2, h:1]"), groups());
         assertEquals(2, FamilyGroup.of(state.view(1)).getFirst().sentinels().size());

@@ -2,6 +2,8 @@ package dev.vedette.console.observe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.health.view.MemberList;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,10 +16,9 @@ class SentinelPollerTest {
         DeploymentState state = new DeploymentState(3500, 0, host -> true);
         state.reported(new NodeStatus("127.0.0.1:26379", NodeStatus.SENTINEL, 0, ""), NodeView.Via.POLL, 1);
         NodeView asked = state.view(1).nodes().getFirst();
-        List<SentinelPoller.Entry> memberList =
-                SentinelPoller.includingSelf(asked, List.of(new SentinelPoller.Entry("127.0.0.1:26380", false)));
-        state.recordMemberList(
-                new SentinelPoller.MemberList("m", "127.0.0.1:6379", 1, 1, "", List.of(), memberList), 1);
+        List<MemberList.Entry> memberList =
+                SentinelPoller.includingSelf(asked, List.of(new MemberList.Entry("127.0.0.1:26380", false)));
+        state.recordMemberList(new MemberList("m", "127.0.0.1:6379", 1, 1, "", List.of(), memberList), 1);
 
         assertEquals(List.of("127.0.0.1:6379", "127.0.0.1:26379", "127.0.0.1:26380"), state.listedBySentinels(1));
     }

@@ -3,8 +3,12 @@ package dev.vedette.console.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.client.topology.ShardMap;
-import dev.vedette.console.condition.Assessment;
-import dev.vedette.console.condition.Condition;
+import dev.vedette.health.Assessment;
+import dev.vedette.health.Condition;
+import dev.vedette.health.view.ClusterVoters;
+import dev.vedette.health.view.FailoverRecord;
+import dev.vedette.health.view.NodeView;
+import dev.vedette.health.view.Probed;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.List;

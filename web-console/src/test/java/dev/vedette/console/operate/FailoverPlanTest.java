@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.vedette.client.topology.SentinelEntry;
-import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
+import dev.vedette.messages.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

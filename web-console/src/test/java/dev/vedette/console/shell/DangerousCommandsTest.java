@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.vedette.console.observe.DeploymentState;
-import dev.vedette.console.observe.NodeView;
+import dev.vedette.health.view.NodeView;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.messages.Catalog;
 import dev.vedette.testkit.filesystem.FaultyDisk;
 import dev.vedette.testkit.filesystem.FaultyFileSystem;
 import dev.vedette.testkit.filesystem.StoredFileContract;
@@ -32,6 +33,8 @@ class PageTest {
     private static final Path PAGES = Path.of("src/main/resources/vedette-console");
     private static final Path SOURCES = Path.of("src/main/java/dev/vedette/console");
 
+    private static final Path RULES = Path.of("../libraries/health/src/main/java");
+
     static List<String> files() throws IOException {
         try (Stream<Path> all = Files.walk(PAGES)) {
             return all.filter(file -> file.toString().matches(".*\\.(html|css|js|json|svg)"))
@@ -40,8 +43,8 @@ class PageTest {
         }
     }
 
-    private static JsonObject catalog(String language) throws IOException {
-        return new JsonObject(page("messages/" + language + ".json"));
+    private static JsonObject catalog(String language) {
+        return new JsonObject(Catalog.templates(language));
     }
 
     private static Stream<String> found(String regex, String text) {
@@ -105,7 +108,7 @@ class PageTest {
     @Test
     void everyCodeOfTheServerIsInTheCatalog() throws IOException {
         List<String> codes = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(SOURCES)) {
+        try (Stream<Path> files = Stream.concat(Files.walk(SOURCES), Files.walk(RULES))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String source = Files.readString(file);
                 found("Message\\.of\\(\\s*\"([\\w.-]+\\w)\"[,)]", source).forEach(codes::add);
@@ -116,6 +119,15 @@ class PageTest {
         assertTrue(codes.size() > 150, "codes found: " + codes.size());
         codes.removeAll(catalog("en").fieldNames());
         assertEquals(List.of(), codes);
+    }
+
+    @Test
+    void noTemplateNamesAnAddressOutside() {
+        for (String language : List.of("en", "zh")) {
+            assertEquals(
+                    List.of(),
+                    found("(https?://|innerHTML)", catalog(language).encode()).toList());
+        }
     }
 
     @Test
