@@ -7,6 +7,7 @@ import dev.vedette.console.client.NodeSession;
 import dev.vedette.messages.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Plans a failover to a chosen replica. It loses no acknowledged write if the master takes part.
+ * Plans a failover to a chosen replica. It loses no acknowledged write.
  *
  * <p>Without sentinels, or if the master, the replica and all sentinels are Vedette, the plan uses FAILOVER TO. Redis
  * Sentinel would revert that, so otherwise the plan uses SENTINEL FAILOVER. If the sentinel's command cannot name a
@@ -101,9 +102,7 @@ final class FailoverPlan {
             sendFailoverTo();
         } else if (leader.namesTargets()) {
             Endpoint address = leader.addressOf(target).orElseThrow();
-            plan.then(Step.send(
-                    leader.id(), "SENTINEL", "FAILOVER", name, "TO", address.host(), Integer.toString(address.port())));
-            awaitPromotion();
+            promote(leader, "TO", address.host(), Integer.toString(address.port()));
         } else if (leader.isVedette()) {
             prefer(leader);
             promote(leader);
@@ -189,8 +188,14 @@ final class FailoverPlan {
         plan.thenRewriteConfig(master);
     }
 
-    private void promote(Situation.Sentinel leader) {
-        plan.then(Step.send(leader.id(), "SENTINEL", "FAILOVER", name));
+    /** Without COORDINATED, a sentinel would promote the replica directly if the master does not take part. Quorum mode makes that safe. */
+    private void promote(Situation.Sentinel leader, String... options) {
+        List<String> command = new ArrayList<>(List.of("SENTINEL", "FAILOVER", name));
+        command.addAll(List.of(options));
+        if (leader.isVedette() && !master.writeQuorum().isActive()) {
+            command.add("COORDINATED");
+        }
+        plan.then(Step.send(leader.id(), command.toArray(String[]::new)));
         awaitPromotion();
     }
 
