@@ -77,10 +77,8 @@ record Engines(
         List<String> notices = List.of();
         if (settings.nodeHost() != null && settings.outgoing()) {
             names = new HostNameCheck(trust, List.of(server.leaf()), HostNameCheck.otherNames(System.getenv()));
-            // A group whose certificates do not name its hosts would fall apart.
             if (!names.isFor(server.leaf(), settings.nodeHost())) {
-                names = null;
-                notices = List.of(HostNameCheck.offWarning(server.leaf(), settings.nodeHost()));
+                notices = List.of(HostNameCheck.unnamedWarning(server.leaf(), settings.nodeHost()));
             }
         }
         return new Engines(incoming, outgoing, upgrade, library, server, client, trust, names, notices);

@@ -39,11 +39,11 @@ record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> o
                 .toList();
     }
 
-    /** Returns why a node with this certificate does not check its peers, whose certificates probably have no usable names either. */
-    static String offWarning(X509Certificate certificate, String host) {
-        return "The host names in other nodes' certificates are not checked, because this node's "
-                + Chains.describe(certificate) + " does not name " + host
-                + ". Reissue the certificates for the hosts in --peers, or list their names in " + VARIABLE + ".";
+    /** Returns the warning for a node whose own certificate would fail the check. */
+    static String unnamedWarning(X509Certificate certificate, String host) {
+        return "This node's " + Chains.describe(certificate) + " does not name " + host
+                + ", so only nodes with the same certificate accept it. Reissue the certificates for the hosts in --peers,"
+                + " or list their names in " + VARIABLE + ".";
     }
 
     /** Throws unless the server of this completed handshake may act as the host. */
@@ -57,6 +57,8 @@ record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> o
         }
         List<String> names = hostsOf(server);
         boolean accepted = isFor(server, host)
+                || ((HostPort.isLoopback(host) || LOCALHOST.contains(host))
+                        && names.stream().noneMatch(HostNameCheck::isFullName))
                 || trust.certificates().contains(server)
                 || own.stream().anyMatch(mine -> hasSameIdentity(mine, server));
         if (!accepted) {
@@ -74,6 +76,11 @@ record HostNameCheck(TrustStore trust, List<X509Certificate> own, List<String> o
                         .map(HostNameCheck::normalized)
                         .flatMap(wanted -> LOCALHOST.contains(wanted) ? LOCALHOST.stream() : Stream.of(wanted))
                         .anyMatch(wanted -> names.stream().anyMatch(name -> matches(name, wanted)));
+    }
+
+    /** Redis's scripts issue certificates for a label such as "server". On loopback, no other host can present one. */
+    private static boolean isFullName(String name) {
+        return name.contains(".") || name.contains(":") || LOCALHOST.contains(name);
     }
 
     /** As in RFC 9525, a wildcard stands for exactly the first label of a DNS name. */

@@ -80,6 +80,9 @@ class HostNameCheckTest {
         "db1.example, '', db1.example, true",
         "db1.example, '', db2.example, false",
         "db1, '', db1, true",
+        "server, '', 127.0.0.1, true",
+        "server, '', 10.0.0.1, false",
+        "db1.example, '', 127.0.0.1, false",
         "Server-only, '', db1.example, false"
     })
     void aToolChecksTheName(String commonName, String alternative, String dialed, boolean accepted) throws Exception {
@@ -119,10 +122,13 @@ class HostNameCheckTest {
     }
 
     @Test
-    void aNodeThatItsOwnCertificateDoesNotNameReportsThatTheCheckIsOff() throws Exception {
+    void aNodeThatItsOwnCertificateDoesNotNameStillChecksItsPeers() throws Exception {
         issue("server", "node", "db1.example");
         Encryption node = new Endpoints(directory, "jdk").node("10.0.0.1");
         assertTrue(node.warnings().getFirst().contains("does not name 10.0.0.1"));
-        assertTrue(Handshake.of(server("node", "db2.example"), node, "10.0.0.2").isUp());
+        assertTrue(Handshake.of(server("node", "db2.example"), node, "10.0.0.2")
+                .outcome()
+                .contains("not for 10.0.0.2"));
+        assertTrue(Handshake.of(server("node", "db1.example"), node, "10.0.0.2").isUp(), "a shared certificate");
     }
 }
