@@ -110,6 +110,11 @@ public final class LocalServerEngine implements ServerEngine {
     }
 
     @Override
+    public boolean isAofAltered(Path manifest) throws IOException {
+        return StoredFiles.areAltered(manifest);
+    }
+
+    @Override
     public AofCommands readAof(FileChannel file, long offset) {
         return new AofReader(file, offset);
     }

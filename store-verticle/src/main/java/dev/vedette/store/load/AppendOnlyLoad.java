@@ -274,7 +274,8 @@ final class AppendOnlyLoad {
 
     private void loaded() {
         StoredPosition position = files().position();
-        StoredPosition.Point point = position == null || skippedCommands ? null : position.point();
+        StoredPosition.Point point =
+                position == null || position.isAltered() || skippedCommands ? null : position.point();
         if (point != null) {
             readRecent(point, recent -> end(new Outcome.Loaded(files(), point, null, recent, database)));
             return;

@@ -31,6 +31,12 @@ public final class Verification {
 
     private static final Damage NO_DATA_FILE = new Damage(Kind.UNLOADABLE, -1, "no RDB signature and no AOF commands");
 
+    private static final Damage ALTERED = new Damage(
+            Kind.UNREPAIRABLE,
+            -1,
+            "this or an earlier file does not match the checksum that the server has stored (after a deliberate edit,"
+                    + " delete the rest of the manifest's line from 'replid')");
+
     private Verification() {}
 
     /** Reports on each file in load order, and stops at the timeline's target. */
@@ -46,6 +52,12 @@ public final class Verification {
                     throw FileErrors.at(part.file(), failure);
                 }
             }
+        }
+        if (files.hasManifest()
+                && reports.size() == files.parts().size()
+                && reports.stream().allMatch(report -> report.damage() == null)
+                && ServerEngine.get().isAofAltered(files.path())) {
+            reports.add(reports.removeLast().with(ALTERED));
         }
         return reports;
     }

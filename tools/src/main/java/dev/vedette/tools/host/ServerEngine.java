@@ -73,6 +73,9 @@ public interface ServerEngine {
 
     AofListing parseManifest(String text);
 
+    /** Returns whether the files of a manifest contradict the checksums that a replicating server has stored with them. */
+    boolean isAofAltered(Path manifest) throws IOException;
+
     /** Reads an AOF from the given offset. The caller closes the file. */
     AofCommands readAof(FileChannel file, long offset);
 

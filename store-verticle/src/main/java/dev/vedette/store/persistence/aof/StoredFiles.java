@@ -77,6 +77,22 @@ public final class StoredFiles {
         return found;
     }
 
+    /** Returns whether the files of this manifest contradict the checksums that their server has stored. Changes nothing. */
+    public static boolean areAltered(Path manifestFile) throws IOException {
+        DirectoryDisk disk = new DirectoryDisk(manifestFile.toAbsolutePath().resolveSibling(""));
+        Manifest manifest = Manifest.parse(ByteText.of(Files.readAllBytes(manifestFile)));
+        if (manifest.position() == null) {
+            return false;
+        }
+        List<Checksum> contents = new ArrayList<>();
+        for (Manifest.Part part : manifest.parts()) {
+            contents.add(Checksum.of(disk.path(part.file()), Long.MAX_VALUE));
+        }
+        String name = manifest.increments().getLast().file().replaceFirst("\\.\\d+\\.incr\\.aof$", "");
+        StoredPosition position = StoredPosition.read(disk, name, manifest, contents);
+        return position == null || position.isAltered();
+    }
+
     private Checksum add(String fileName, boolean isBase, String appendFileName) throws IOException {
         Path file = disk.path(fileName);
         try {
@@ -221,7 +237,7 @@ public final class StoredFiles {
         lastChanged(lastContent().plus(Checksum.of(ByteBuffer.wrap(commands))));
     }
 
-    private void lastChanged(Checksum content) {
+    private void lastChanged(Checksum content) throws IOException {
         checksums.put(parts.getLast().name(), content);
         if (position != null) {
             position.update(content);

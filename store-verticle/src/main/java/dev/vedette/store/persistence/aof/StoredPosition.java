@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class StoredPosition {
     private final boolean isOriginalFile;
     private Checksum content = Checksum.EMPTY;
     private @Nullable Checkpoint match;
+    private boolean altered;
 
     private StoredPosition(Path lastFile, Position position, List<Checkpoint> later, boolean isOriginalFile) {
         this.lastFile = lastFile;
@@ -80,7 +82,7 @@ public final class StoredPosition {
     }
 
     /** Sets the content of the last file: as found, or after the loader has removed an incomplete command. */
-    void update(Checksum newContent) {
+    void update(Checksum newContent) throws IOException {
         content = newContent;
         if (match == null) {
             match = candidates.stream()
@@ -88,6 +90,18 @@ public final class StoredPosition {
                     .findFirst()
                     .orElse(null);
         }
+        Checkpoint covered = candidates.stream()
+                .filter(candidate -> candidate.length() <= newContent.length())
+                .max(Comparator.comparingLong(Checkpoint::length))
+                .orElse(null);
+        altered = match == null
+                && covered != null
+                && !Checksum.of(lastFile, covered.length()).equals(covered.content());
+    }
+
+    /** Returns whether bytes that a checkpoint covers have changed. Truncating or extending the file changes none. */
+    public boolean isAltered() {
+        return altered;
     }
 
     /** Returns null if the position cannot be verified. */

@@ -2,8 +2,10 @@ package dev.vedette.store.persistence.aof;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.net.HostPort;
 import java.io.IOException;
@@ -88,6 +90,28 @@ class StoredPositionTest {
                     Checksum.of(ByteBuffer.wrap(all, 0, split))
                             .plus(Checksum.of(ByteBuffer.wrap(all, split, all.length - split))));
         }
+    }
+
+    @Test
+    void aChangedByteIsNotTakenForAPowerLoss() throws IOException {
+        append(5000);
+        append(9000);
+        Path manifest = directory.resolve(NAME + ".manifest");
+        byte[] written = Files.readAllBytes(increment());
+        for (int length : List.of(0, 4999, 5000, 8192, 13_999, 14_000, 15_000)) {
+            byte[] cut = Arrays.copyOf(written, length);
+            Files.write(increment(), cut);
+            assertFalse(StoredFiles.areAltered(manifest), "length " + length);
+            if (length >= 5000) {
+                cut[random.nextInt(5000)] ^= 1;
+                Files.write(increment(), cut);
+                assertTrue(StoredFiles.areAltered(manifest), "length " + length);
+                assertTrue(Objects.requireNonNull(position()).isAltered());
+            }
+        }
+        Files.write(increment(), written);
+        Files.write(directory.resolve(NAME + ".1.base.aof"), bytes(300));
+        assertTrue(StoredFiles.areAltered(manifest));
     }
 
     @Test
