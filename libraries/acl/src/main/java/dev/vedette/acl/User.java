@@ -159,8 +159,8 @@ public final class User {
                 && command.fullName().equals("publish");
     }
 
-    /** A hello can move the master, add a voter, and make a sentinel send its passwords to any address. */
-    private boolean mayReconfigure(int database) {
+    /** A hello requires this, because it can move the master, add a voter, and make a sentinel send its passwords to any address. */
+    public boolean mayReconfigure(int database) {
         for (String name : RECONFIGURING_COMMANDS) {
             CommandSpec<?> command = table.declared(name);
             if (command != null

@@ -18,7 +18,7 @@ final class ServerDefaults {
     static void apply(ServerConfig config, Peers peers, List<String> memberPasswords) throws IOException {
         config.changeDefault("replica-refuse-empty-master", "yes");
         config.enforceRequirepass();
-        config.checkHostNames(peers.self());
+        config.runInNode(peers.self());
         // No failover is possible until a replica has synced, and an emptied master does not start.
         config.changeDefault("repl-diskless-sync-delay", "0");
         if (config.getInt("port") == 0 && config.getInt("tls-port") != 0 && !NodeTls.isAutomatic(config)) {

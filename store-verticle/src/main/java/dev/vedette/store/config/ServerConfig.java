@@ -226,10 +226,15 @@ public final class ServerConfig {
         return TlsSettings.of(name -> show(directive(name)), this::resolve, nodeHost);
     }
 
-    /** Makes outgoing TLS connections check the server's host name, as a node on this host does. */
+    /** Makes this the server of a node on that host, which is stricter than Redis about its peers' names and addresses. */
     @ApiStatus.Internal
-    public void checkHostNames(String ownHost) {
+    public void runInNode(String ownHost) {
         nodeHost = ownHost;
+    }
+
+    @ApiStatus.Internal
+    public boolean runsInNode() {
+        return nodeHost != null;
     }
 
     /** Returns the AUTH command for the other nodes of a cluster, or an empty list if this server has no password. */

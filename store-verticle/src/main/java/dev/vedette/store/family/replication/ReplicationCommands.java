@@ -12,6 +12,7 @@ import static dev.vedette.commands.CommandFlag.NO_MULTI;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.acl.User;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore.FailoverPrepared;
@@ -498,7 +499,9 @@ public final class ReplicationCommands {
                 }
                 return;
             }
-            String error = details.announce(call.args(), i);
+            String error = call.args().is(i, "listening-port") && !mayAnnouncePort(call.session())
+                    ? "NOPERM A node lists only the replicas of its masteruser, or of a user who may run REPLICAOF"
+                    : details.announce(call.args(), i);
             if (error != null) {
                 call.fail(error);
                 return;
@@ -564,5 +567,14 @@ public final class ReplicationCommands {
                     call.session().id(), call.args().text(2), offset));
             outbox.sendChanges(); // the request must not wait for the disk of a demoted master
         }
+    }
+
+    /** Sentinels and tools log in to each replica that is listed with a port, so a backup user could otherwise collect their password. */
+    private boolean mayAnnouncePort(Session session) {
+        User user = session.account();
+        return !config.runsInNode()
+                || user == null
+                || user.name().equals(config.getString("masteruser"))
+                || user.mayReconfigure(session.database());
     }
 }
