@@ -19,11 +19,13 @@ import dev.vedette.testkit.TestClient;
 import dev.vedette.tools.connection.CliConnection;
 import dev.vedette.tools.connection.Transport;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,6 +219,26 @@ class CliIT {
         String prompt = "127.0.0.1:" + port + "[2]> ";
         for (String text : List.of("Invalid argument(s)", prompt + "(error) ERR value is not", "> \"kept\"")) {
             assertTrue(screen.contains(text), screen);
+        }
+    }
+
+    @Test
+    void aScriptDoesNotContinueWithoutItsWatchOrLogin() throws IOException {
+        int port = servers.start(Maker.REDIS, "user app on >secret ~* +@all").port();
+        for (String state : List.of("watch k", "auth app secret", "hello 2 auth app secret")) {
+            Process script = cli("-p", port).startPiped(scratch.resolve("err"));
+            try (Writer commands = script.outputWriter()) {
+                commands.append(state + "\nclient setname script\n").flush();
+                Eventually.match(
+                        "the script is idle",
+                        () -> TestClient.text(port, "CLIENT", "LIST"),
+                        clients -> clients.contains("name=script"));
+                TestClient.text(port, "CLIENT", "KILL", "TYPE", "normal");
+                commands.append("multi\nset k unguarded\nexec\n");
+            }
+            assertEquals(
+                    1, script.onExit().orTimeout(30, TimeUnit.SECONDS).join().exitValue(), state);
+            assertEquals("0", TestClient.text(port, "EXISTS", "k"), state);
         }
     }
 

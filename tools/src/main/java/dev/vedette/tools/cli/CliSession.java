@@ -46,6 +46,10 @@ final class CliSession {
     /** The database that EXEC will leave selected, or null outside a transaction. */
     private @Nullable String databaseAfterExec;
 
+    /** Whether the connection has a WATCH or a typed login, which a new connection would lack. */
+    private boolean watches;
+
+    private boolean loggedIn;
     private boolean hasChannels;
     private boolean hasShardChannels;
     private boolean pushesMessages;
@@ -57,10 +61,10 @@ final class CliSession {
         this.database = Integer.toString(database);
     }
 
-    /** Returns the current connection, or a new one if it has ended. A transaction never continues on a new one. */
+    /** Returns the current connection, or a new one if it has ended. A transaction, a WATCH or a login never continues on a new one. */
     CliConnection connection() throws IOException {
         CliConnection current = connection;
-        return current != null && (current.isOpen() || databaseAfterExec != null)
+        return current != null && (current.isOpen() || databaseAfterExec != null || watches || loggedIn)
                 ? current
                 : use(selected == null ? target.connect() : target.connectOnRequest(selected));
     }
@@ -103,6 +107,8 @@ final class CliSession {
 
     private void leaveModes() {
         databaseAfterExec = null;
+        watches = false;
+        loggedIn = false;
         hasChannels = false;
         hasShardChannels = false;
         pushesMessages = false;
@@ -166,11 +172,19 @@ final class CliSession {
     private void track(String name, List<String> command, Frame reply) {
         if (name.equals("exec")) {
             database = databaseAfterExec == null || reply.isError() || reply.isNil() ? database : databaseAfterExec;
+            watches &= databaseAfterExec == null;
             databaseAfterExec = null;
         } else if (!reply.isError()) {
             switch (name) {
                 case "multi" -> databaseAfterExec = database;
-                case "discard" -> databaseAfterExec = null;
+                case "discard" -> {
+                    databaseAfterExec = null;
+                    watches = false;
+                }
+                case "watch" -> watches = true;
+                case "unwatch" -> watches = false;
+                case "auth" -> loggedIn = true;
+                case "hello" -> loggedIn |= command.stream().anyMatch("auth"::equalsIgnoreCase);
                 case "select" -> {
                     if (databaseAfterExec == null) {
                         database = command.getLast();
