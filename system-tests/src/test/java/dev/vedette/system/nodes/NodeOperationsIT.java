@@ -85,6 +85,7 @@ class NodeOperationsIT {
             replaceHost(client, NodeGroup.nodesWhere(status, "role", "replica").getFirst());
             growAndShrink(client);
             assertDriftIsReported();
+            assertBackupUserCannotPlantAnAddress();
             assertFilesArePrivate();
         }
     }
@@ -104,6 +105,10 @@ class NodeOperationsIT {
             group.awaitHealthy();
             group.group(0, 3, "remove", group.host(1));
             assertEquals(0, group.awaitExit(1).awaitExit());
+            Program.Result restore = Program.bin(
+                            "vedette", "restore", group.home(1).resolve("appendonlydir"), "--dir", group.home(1))
+                    .run();
+            assertTrue(restore.err().contains("belongs to a group of nodes"), restore.output());
             group.awaitHealthy();
             assertHasSettings(2);
             assertHasSettings(4);
@@ -265,6 +270,18 @@ class NodeOperationsIT {
     private static void assertStoppedCleanly(RunningProgram node) throws IOException {
         assertEquals(0, node.awaitExit());
         assertFalse(node.out().contains("Stopping without"), node.out());
+    }
+
+    private void assertBackupUserCannotPlantAnAddress() throws IOException {
+        int node = group.members().getLast();
+        List<String> administrator = List.of(group.password);
+        String[] announce = {"REPLCONF", "listening-port", "7"};
+        group.call(
+                node, group.serverPort, administrator, "ACL", "SETUSER", "copier", "on", ">x", "+psync", "+replconf");
+        assertTrue(group.call(node, group.serverPort, List.of("copier", "x"), announce)
+                .startsWith("NOPERM A node"));
+        assertEquals("OK", group.call(node, group.serverPort, List.of("copier", "x"), "REPLCONF", "capa", "eof"));
+        assertEquals("OK", group.call(node, group.serverPort, administrator, announce));
     }
 
     private void assertDriftIsReported() throws IOException {

@@ -8,9 +8,11 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +80,35 @@ class ImportSideEffectsIT extends ImportFixture {
                 "--follow");
 
         assertCopied(source, target);
+    }
+
+    @Test
+    void aCutOverWithoutAFenceIsIncompleteWhileClientsWrite() throws IOException {
+        Node source = sources.startServer();
+        Node target = targets.startServer();
+        send(source, "SET k v");
+        AtomicBoolean writing = new AtomicBoolean(true);
+        try {
+            ToolRun run = runImport(
+                    3,
+                    ToolRun.IN_SYNC,
+                    (_, _) -> Thread.ofPlatform().start(() -> {
+                        try (TestClient client = new TestClient(source.port())) {
+                            while (writing.get()) {
+                                client.call("SET", "k", "v");
+                            }
+                        } catch (IOException failure) {
+                            throw new UncheckedIOException(failure);
+                        }
+                    }),
+                    target.address(),
+                    "--from",
+                    source.address(),
+                    "--follow");
+            assertPrinted(run, "Clients still write to the source");
+        } finally {
+            writing.set(false);
+        }
     }
 
     @Test

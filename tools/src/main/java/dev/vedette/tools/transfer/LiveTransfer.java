@@ -21,6 +21,7 @@ import dev.vedette.tools.transfer.report.Findings;
 import dev.vedette.tools.transfer.report.Summary;
 import dev.vedette.tools.transfer.verify.LiveVerification;
 import dev.vedette.tools.transfer.verify.ScanVerification;
+import dev.vedette.tools.transfer.verify.SourceActivity;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -46,6 +47,7 @@ final class LiveTransfer implements Transfer {
     private final Findings lateFindings;
     private final ScanVerification scanVerification;
     private @Nullable Staging spool;
+    private boolean sourceStillWritten;
 
     LiveTransfer(
             Side source,
@@ -240,6 +242,12 @@ final class LiveTransfer implements Transfer {
 
     @Override
     public void verify() throws ToolException {
+        // The statistics name no key, so they prove nothing about a transfer with exclusions.
+        boolean reliesOnOperator = options.follow
+                && !options.fences()
+                && !copy.scans()
+                && target.exclusions().isEmpty();
+        SourceActivity activity = reliesOnOperator ? new SourceActivity(source.nodes(), copy) : null;
         destination.endWrites();
         copyIndexes();
         if (copy.scans()) {
@@ -263,6 +271,7 @@ final class LiveTransfer implements Transfer {
         } else {
             finishCopy();
             destination.makeDurable();
+            sourceStillWritten = activity != null && activity.writes() == SourceActivity.Writes.CERTAIN;
         }
         target.importMode().requireOff();
         long keys = destination.keys();
@@ -274,7 +283,12 @@ final class LiveTransfer implements Transfer {
     }
 
     private String omissions() {
-        return verification.caveat() + indexes.caveat() + copy.caveat();
+        return verification.caveat()
+                + indexes.caveat()
+                + copy.caveat()
+                + (sourceStillWritten
+                        ? " Clients still write to the source, and those writes are not copied. Stop the clients, or pass --fence."
+                        : "");
     }
 
     private void finishCopy() throws ToolException {

@@ -69,6 +69,9 @@ final class StoredMembership {
             if (map.writeQuorum().enabled()) {
                 return map.sharded() ? "a cluster in quorum mode" : "a group in quorum mode";
             }
+            if (map.group() != null) {
+                return "a group of nodes";
+            }
             keepsIndexes |= !map.definitions().followers().isEmpty();
             Shard shard = map.shardOf(state.getString("nodeId", ""));
             return map.sharded() && shard != null && !map.replicasOf(shard).isEmpty()

@@ -16,10 +16,10 @@ import java.util.Set;
  * Detects writes to the source since this object was created, from its statistics. The count of changes alone proves too little: a
  * save resets it, and PFCOUNT and the expiry of a hash field can raise it.
  */
-final class SourceActivity {
+public final class SourceActivity {
 
     /** In ascending order of evidence for a write. */
-    enum Writes {
+    public enum Writes {
         NONE,
         POSSIBLE,
         CERTAIN
@@ -35,7 +35,7 @@ final class SourceActivity {
     private final LiveCopy copy;
     private final Map<Endpoint, Start> starts = new HashMap<>();
 
-    SourceActivity(ServerConnections nodes, LiveCopy copy) throws ToolException {
+    public SourceActivity(ServerConnections nodes, LiveCopy copy) throws ToolException {
         this.nodes = nodes;
         this.copy = copy;
         for (MasterWatch.Master server : copy.countingNodes()) {
@@ -49,7 +49,7 @@ final class SourceActivity {
         return starts.values().stream().anyMatch(start -> start.changes().changes() < 0);
     }
 
-    Writes writes() throws ToolException {
+    public Writes writes() throws ToolException {
         List<MasterWatch.Master> now = copy.countingNodes();
         Writes most = now.size() == starts.size() ? Writes.NONE : Writes.POSSIBLE;
         for (MasterWatch.Master server : now) {
