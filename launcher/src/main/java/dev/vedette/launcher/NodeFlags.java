@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "One process holds a server, a sentinel, the console, and a port that leads to the current master. Run it on each of three hosts:",
             "",
             "  vedette node --dir DIR --bind 10.0.0.1 --peers 10.0.0.1,10.0.0.2,10.0.0.3 \\",
-            "    --cluster-secret-file FILE --requirepass PASSWORD",
+            "    --cluster-secret-file FILE --requirepass-file FILE",
             ""
         },
         footer = {
