@@ -37,8 +37,9 @@ final class TextFormats {
         return problem.isEmpty() ? Message.NONE : Message.of("text.last-error", "error", problem);
     }
 
+    /** Rounds as the page does, which shows the same duration beside this text. */
     static String seconds(long millis) {
-        return (millis / 1000) + "." + (millis % 1000 / 100);
+        return String.format(Locale.ROOT, millis < 10_000 ? "%.2f" : "%.1f", millis / 1000.0);
     }
 
     static String bytes(long bytes) {
