@@ -91,11 +91,10 @@ final class NodeTraining {
     /** Makes the trained node an in-sync replica, through which clients write. */
     private void handOver() throws IOException, InterruptedException {
         TrainingClient.await("a planned failover", () -> {
-            boolean master = TrainingClient.info(port, "replication").contains("role:master");
-            if (master) {
+            if (replicationHas("role:master")) {
                 TrainingClient.send(sentinelPort, "SENTINEL FAILOVER " + FailoverTraining.MASTER);
             }
-            return !master;
+            return replicationHas("role:slave");
         });
         awaitReplication("master_link_status:up", "quorum_in_sync_count:3");
         TrainingClient.work(masterPort, batches / 10);
@@ -110,12 +109,14 @@ final class NodeTraining {
     }
 
     private void awaitReplication(String... fields) throws IOException, InterruptedException {
-        TrainingClient.await(String.join(" and ", fields), () -> {
-            try {
-                return Stream.of(fields).allMatch(TrainingClient.info(port, "replication")::contains);
-            } catch (IOException closedByRoleChange) {
-                return false;
-            }
-        });
+        TrainingClient.await(String.join(" and ", fields), () -> replicationHas(fields));
+    }
+
+    private boolean replicationHas(String... fields) {
+        try {
+            return Stream.of(fields).allMatch(TrainingClient.info(port, "replication")::contains);
+        } catch (IOException closedByRoleChange) {
+            return false;
+        }
     }
 }
