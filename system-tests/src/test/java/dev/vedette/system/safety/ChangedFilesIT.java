@@ -16,6 +16,7 @@ import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.nio.charset.StandardCharsets;
@@ -117,6 +118,26 @@ class ChangedFilesIT {
             startAsReplica(replica, master);
             assertSameData(master, replica);
             assertEquals("0", run(replica, "EXISTS oops"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "KILL"})
+    void aChangedByteInAValueFailsTheCheck(String signal) throws Exception {
+        try (Servers servers = InProcess.servers(directory)) {
+            Node master = servers.start(Maker.VEDETTE, "appendonly yes");
+            attach(servers.start(Maker.VEDETTE), master);
+            run(master, "SET balance 1000", "WAITAOF 1 0 0");
+            stop(master, signal);
+            Path increment = aofFile(master, "incr");
+            assertEquals(0, Program.bin("vedette", "check", increment).run().status());
+
+            Files.writeString(increment, Files.readString(increment).replace("1000", "9000"));
+            for (Path checked : List.of(increment, master.file("appendonlydir"))) {
+                Program.Result result = Program.bin("vedette", "check", checked).run();
+                assertEquals(1, result.status(), result.output());
+                assertTrue(result.out().contains("does not match the checksum"), result.output());
+            }
         }
     }
 

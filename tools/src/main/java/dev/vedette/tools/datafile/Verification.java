@@ -34,7 +34,7 @@ public final class Verification {
     private static final Damage ALTERED = new Damage(
             Kind.UNREPAIRABLE,
             -1,
-            "this or an earlier file does not match the checksum that the server has stored (after a deliberate edit,"
+            "this or another file of the AOF does not match the checksum that the server has stored (after a deliberate edit,"
                     + " delete the rest of the manifest's line from 'replid')");
 
     private Verification() {}
@@ -53,13 +53,20 @@ public final class Verification {
                 }
             }
         }
-        if (files.hasManifest()
-                && reports.size() == files.parts().size()
+        if (reports.size() == files.parts().size()
                 && reports.stream().allMatch(report -> report.damage() == null)
-                && ServerEngine.get().isAofAltered(files.path())) {
+                && isAltered(files, reports)) {
             reports.add(reports.removeLast().with(ALTERED));
         }
         return reports;
+    }
+
+    /** A single file of commands has its checksum in the manifest beside it. RDB data has its own. */
+    private static boolean isAltered(DataFiles files, List<FileReport> reports) throws IOException, ToolException {
+        Path manifest = files.hasManifest()
+                ? files.path()
+                : reports.getFirst().commands() > 0 ? DataFiles.manifestListing(files.path()) : null;
+        return manifest != null && ServerEngine.get().isAofAltered(manifest);
     }
 
     /** Decides on invalid commands, whose meaning depends on the file's name, its position in the AOF and the settings. */

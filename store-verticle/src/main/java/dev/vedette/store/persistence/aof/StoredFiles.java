@@ -81,7 +81,7 @@ public final class StoredFiles {
     public static boolean areAltered(Path manifestFile) throws IOException {
         DirectoryDisk disk = new DirectoryDisk(manifestFile.toAbsolutePath().resolveSibling(""));
         Manifest manifest = Manifest.parse(ByteText.of(Files.readAllBytes(manifestFile)));
-        if (manifest.position() == null) {
+        if (manifest.position() == null || !manifest.parts().stream().allMatch(part -> disk.has(part.file()))) {
             return false;
         }
         List<Checksum> contents = new ArrayList<>();
