@@ -10,10 +10,12 @@ const {useEffect, useMemo, useState} = window.preactHooks;
 /** The first word of an outcome is a code; a reason may follow. */
 const OUTCOMES = {sent: ['ok', t('ui.sent')], done: ['ok', t('ui.done')], refused: ['warn', t('ui.refused')], failed: ['alert', t('ui.failed')], 'no answer': ['alert', t('ui.no-reply')]};
 
+const REASONS = new Map([['changed', t('ui.reason-changed')], ['missing', t('ui.reason-missing')], ['exists', t('ui.reason-exists')]]);
+
 function outcome(entry) {
   const [code, reason] = entry.outcome.split(': ');
   const [level, text] = OUTCOMES[code] ?? ['off', code];
-  return h('span', {class: `badge ${level}`}, reason ? `${text}: ${reason}` : text);
+  return h('span', {class: `badge ${level}`}, reason ? `${text}: ${REASONS.get(reason) ?? reason}` : text);
 }
 
 const COLUMNS = [

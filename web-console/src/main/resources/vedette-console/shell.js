@@ -119,7 +119,8 @@ export function Shell({state, chosen, onChoose}) {
       } else answer.moved?.close();
       if (answer.question !== undefined) setAsked({...answer, line: text, rest});
       else {
-        add({...entry, text: answer.text, isError: answer.isError, millis: answer.millis});
+        const hint = answer.isError && answer.text.startsWith('(error) NOAUTH') ? `\n${t('ui.shell-needs-login')}` : '';
+        add({...entry, text: answer.text + hint, isError: answer.isError, millis: answer.millis});
         if (answer.isError || !input.current) skip(rest);
         else setQueue(rest.map(next => ({line: next, node: answer.moved?.node ?? target})));
       }

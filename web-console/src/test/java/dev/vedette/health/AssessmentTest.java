@@ -34,6 +34,7 @@ class AssessmentTest {
     private int master = 1;
     private boolean refuses;
     private String zoneWarning = "";
+    private String failure = "no connection";
 
     private static String server(int host) {
         return "10.0.0." + host + ":6379";
@@ -56,7 +57,7 @@ class AssessmentTest {
                 host == master
                         ? "role:master|quorum_status:ok|slave0:state=online,lag=0" + quorum
                         : "role:slave|quorum_status:replica|master_link_status:up|master_port:6379|master_host:10.0.0."
-                                + master + quorum);
+                                + master + quorum + "|quorum_in_sync_self:" + (inSync.contains(host) ? 1 : 0));
         report(
                 sentinel(host),
                 "# Sentinel|node_run_id:x|master0:name=m,status=ok,slaves=2,sentinels=3,address=" + server(master)
@@ -68,7 +69,7 @@ class AssessmentTest {
             nowMillis += 1000;
             running.forEach(this::reportNode);
             for (String address : state.silentOnBus(nowMillis)) {
-                state.unreachable(address, "no connection", nowMillis);
+                state.unreachable(address, failure, nowMillis);
                 if (refuses) {
                     state.refused(address, nowMillis);
                 }
@@ -167,6 +168,57 @@ class AssessmentTest {
         assertEquals(6, afterSeconds(600).view().nodes().size());
         listed = List.of(1, 2);
         assertEquals(4, afterSeconds(7).view().nodes().size());
+    }
+
+    @Test
+    void aRejectedCertificateIsNoLostHost() {
+        startNodes();
+        running.remove(3);
+        failure = "TLS: the certificate 'CN=other' is for other.example, not for 10.0.0.3";
+        Assessment assessment = afterSeconds(6);
+
+        assertEquals(List.of("Certificate rejected"), titles(assessment));
+        assertTrue(assessment.conditions().getFirst().detail().text().endsWith(failure));
+    }
+
+    @Test
+    void aLostMajorityCannotBeRemoved() {
+        startNodes();
+        refuses = true;
+        running.retainAll(List.of(1));
+        String advice = afterSeconds(12).conditions().stream()
+                .filter(condition -> condition.code().equals("node-silent"))
+                .map(condition -> condition.advice().text())
+                .collect(Collectors.joining());
+
+        assertTrue(advice.contains("Two nodes have lost their disks") && !advice.contains("group remove"), advice);
+    }
+
+    @Test
+    void aPausedReplicaIsReportedWithoutAHistoryOfItsLag() {
+        startNodes();
+        inSync = List.of(1, 2);
+        state.holdsWrites(server(3), true);
+        Assessment assessment = afterSeconds(1);
+
+        assertEquals(List.of("The next loss stops writes", "Replica is paused"), titles(assessment));
+        assertTrue(assessment.conditions().getFirst().advice().text().startsWith("10.0.0.3 is running"));
+    }
+
+    @Test
+    void aRestartDuringAnOutageIsNoFounding() {
+        running.clear();
+        afterSeconds(10);
+        report(server(1), "role:master|uptime_in_seconds:14|quorum_status:waiting|quorum_blocked_reason:no_map");
+        report(
+                sentinel(1),
+                "# Sentinel|node_run_id:x|master0:name=m,status=ok,slaves=2,sentinels=3,address=" + server(1));
+        state.unreachable(server(2), failure, nowMillis);
+        state.unreachable(server(3), failure, nowMillis);
+
+        assertEquals(
+                Assessment.Health.UNAVAILABLE,
+                Assessment.of(state.view(nowMillis)).health());
     }
 
     @Test

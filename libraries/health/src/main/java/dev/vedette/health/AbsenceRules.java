@@ -66,7 +66,7 @@ final class AbsenceRules {
         found.add(Condition.worded(
                 Severity.WARN,
                 "node-silent",
-                "host-silent",
+                2 * hosts.size() < group.hosts().size() ? "host-silent" : "host-silent.majority",
                 ids,
                 "hosts",
                 TextFormats.listed(hosts),

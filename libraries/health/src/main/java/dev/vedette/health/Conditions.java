@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -58,19 +58,15 @@ final class Conditions {
                     .filter(condition -> !suspectsWaitingMaster(condition, view))
                     .forEach(found::add);
         }
-        Map<Boolean, List<NodeView>> byTrust = view.nodes().stream()
+        view.nodes().stream()
                 .filter(NodeView::refusesLogin)
-                .collect(Collectors.partitioningBy(node -> !node.problem().equals(NodeView.UNTRUSTED)));
-        byTrust.forEach((trusted, refusing) -> {
-            if (!refusing.isEmpty()) {
-                found.add(Condition.of(
+                .collect(Collectors.groupingBy(Conditions::refusalCode, TreeMap::new, Collectors.toList()))
+                .forEach((code, refusing) -> found.add(Condition.of(
                         Severity.WARN,
-                        trusted ? "login-refused" : "login-untrusted",
+                        code,
                         TextFormats.ids(refusing),
                         "error",
-                        refusing.getFirst().problem()));
-            }
-        });
+                        refusing.getFirst().problem())));
         found.addAll(WriteRules.of(members));
         for (FamilyGroup group : groups) {
             if (found.stream()
@@ -101,6 +97,13 @@ final class Conditions {
         }
         found.sort(Comparator.comparing(Condition::severity));
         return List.copyOf(found);
+    }
+
+    private static String refusalCode(NodeView node) {
+        if (NodeView.isCertificateError(node.problem())) {
+            return "certificate-rejected";
+        }
+        return node.problem().equals(NodeView.UNTRUSTED) ? "login-untrusted" : "login-refused";
     }
 
     /** Skips the shards that have a worse problem: their writes fail already, or no failover is possible. */

@@ -81,9 +81,10 @@ final class HostLoss {
         List<String> names = absent.stream().map(started).distinct().toList();
         return critical.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Condition.of(
+                : Optional.of(Condition.worded(
                         Severity.WARN,
                         "no-spare",
+                        absent.stream().allMatch(NodeView::isKnownAlive) ? "no-spare.running" : "no-spare",
                         TextFormats.ids(absent),
                         "name",
                         group.name(),

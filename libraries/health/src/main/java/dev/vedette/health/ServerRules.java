@@ -78,9 +78,10 @@ public final class ServerRules {
             found.add(Condition.of(
                     Severity.ALERT, "apply-failed", id, "command", info.text("replica_apply_failed_command")));
         }
-        if (hasLink(node, "up") && node.following().lagSeconds() >= LAG_SECONDS_MAX) {
-            String pausedActions = info.text("paused_actions");
-            boolean paused = pausedActions.isEmpty() ? node.paused() : pausedActions.matches("write|all");
+        String pausedActions = info.text("paused_actions");
+        boolean paused = pausedActions.isEmpty() ? node.paused() : pausedActions.matches("write|all");
+        if (hasLink(node, "up")
+                && (node.following().lagSeconds() >= LAG_SECONDS_MAX || paused && node.hasLeftInSyncSet())) {
             found.add(Condition.of(
                     Severity.WARN,
                     paused ? "replica-paused" : "replica-behind",

@@ -140,9 +140,12 @@ enum Transition {
         };
     }
 
-    /** A restarted server is not new: it may be in a crash loop or, if it waits for a promotion, need a recovery. */
+    /**
+     * A restarted server is not new: it may be in a crash loop or, if it waits for a promotion, need a recovery. Nor is a listed member whose
+     * poll fails.
+     */
     private static boolean isNew(NodeView server) {
-        return server.seenMillis() == 0
+        return server.seenMillis() == 0 && server.problem().isEmpty()
                 || server.isResponsive()
                         && !server.changes().hasRestarted()
                         && server.info().number("uptime_in_seconds", START_SECONDS) < START_SECONDS

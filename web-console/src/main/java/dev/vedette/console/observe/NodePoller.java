@@ -117,11 +117,11 @@ public final class NodePoller {
 
         private void failed(String problem) {
             closeLink();
-            if (NodeView.isRefusal(problem) && !trusted.includes(address)) {
+            if (NodeView.isLoginError(problem) && !trusted.includes(address)) {
                 onProblem.accept(address, NodeView.UNTRUSTED);
                 return;
             }
-            if (NodeView.isRefusal(problem)
+            if (NodeView.isLoginError(problem)
                     && ++refusals < options.logins().at(address).size()) {
                 tryNextLogin(address);
                 send(); // The node may be a sentinel, which has separate credentials.

@@ -30,7 +30,7 @@ public final class PauseProbe {
     /** The delay after a refused connection or command, so that the probe does not fill the server's log or ACL LOG. */
     private static final long REFUSED_MILLIS = 60_000;
 
-    /** A replica is probed only once it lags this far. */
+    /** A replica is probed only once it lags this far, or has left the in-sync set. */
     private static final long LAG_SECONDS = 2;
 
     private static final class Target {
@@ -68,7 +68,10 @@ public final class PauseProbe {
     public void run(DeploymentView view) {
         Map<String, NodeView> servers = view.nodes().stream()
                 .filter(node -> node.isReporting()
-                        && (node.role().equals("master") || node.following().lagSeconds() >= LAG_SECONDS)
+                        && (node.role().equals("master")
+                                || node.following().lagSeconds() >= LAG_SECONDS
+                                || (node.hasLeftInSyncSet()
+                                        && node.following().link().equals("up")))
                         && node.info().text("paused_actions").isEmpty())
                 .collect(Collectors.toMap(NodeView::id, node -> node));
         List.copyOf(targets.keySet()).stream()

@@ -73,6 +73,9 @@ public record StatusReport(Assessment assessment) {
 
     private String state(NodeView node) {
         if (!node.isResponsive()) {
+            if (NodeView.isCertificateError(node.problem())) {
+                return "certificate rejected";
+            }
             return node.refusesLogin() ? "refuses the login" : "unreachable";
         } else if (node.info().number("loading", 0) == 1) {
             return "loading";

@@ -98,6 +98,11 @@ public record NodeView(
                 .map(field -> InfoFields.parts(field.getValue()));
     }
 
+    /** Returns whether this is a replica that knows that it is outside the in-sync set. Unlike a lag in seconds, that needs no history. */
+    public boolean hasLeftInSyncSet() {
+        return role.equals("replica") && info.text("quorum_in_sync_self").equals("0");
+    }
+
     public boolean isClusterNode() {
         return info.number("cluster_enabled", 0) == 1;
     }
@@ -105,14 +110,23 @@ public record NodeView(
     /** The problem of a node that requires a password, on a host to which the console sends none. */
     public static final String UNTRUSTED = "NOAUTH The console sends its password only to trusted hosts.";
 
-    /** Returns whether the node is reachable but rejects the console's credentials. */
+    /** Returns whether the node is reachable, but rejects the observer's credentials or has a certificate that fails the check. */
     public boolean refusesLogin() {
         return silent && isRefusal(problem);
     }
 
-    /** Returns whether the error is an authentication or ACL failure. */
+    /** Returns whether a poll's error proves that the node is running. */
     public static boolean isRefusal(String problem) {
+        return isLoginError(problem) || isCertificateError(problem);
+    }
+
+    /** Returns whether the error is an authentication or ACL failure. */
+    public static boolean isLoginError(String problem) {
         return problem.startsWith("NOAUTH") || problem.startsWith("WRONGPASS") || problem.startsWith("NOPERM");
+    }
+
+    public static boolean isCertificateError(String problem) {
+        return problem.startsWith("TLS: ") && problem.contains("certificate");
     }
 
     /**
