@@ -108,8 +108,10 @@ class PageTest {
     @Test
     void everyCodeOfTheServerIsInTheCatalog() throws IOException {
         List<String> codes = new ArrayList<>();
-        try (Stream<Path> files = Stream.concat(Files.walk(SOURCES), Files.walk(RULES))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+        try (Stream<Path> console = Files.walk(SOURCES);
+                Stream<Path> rules = Files.walk(RULES)) {
+            for (Path file :
+                    Stream.concat(console, rules).filter(Files::isRegularFile).toList()) {
                 String source = Files.readString(file);
                 found("Message\\.of\\(\\s*\"([\\w.-]+\\w)\"[,)]", source).forEach(codes::add);
                 found("(?:Condition\\.of|add)\\(\\s*(?:found,\\s*)?Severity\\.\\w+,\\s*\"([\\w-]+)\"", source)
