@@ -155,13 +155,23 @@ class SyncingReplicaIT {
 
     /** Returns a replica that serves its old data while it loads a new snapshot with swapdb. */
     private Node loadingAside(Maker maker, Node master, String... config) throws IOException {
+        return startLoadingAside(inSync(maker, master, config), master);
+    }
+
+    private Node inSync(Maker maker, Node master, String... config) throws IOException {
         Node replica = replica(maker, config);
         set(replica, "repl-diskless-load", "swapdb");
         try (TestClient client = master.connect()) {
             client.text("SET", "own", "1");
-            replica.follow(master);
-            replica.awaitSynced(master);
-            set(replica, "key-load-delay", SLOW);
+        }
+        replica.follow(master);
+        replica.awaitSynced(master);
+        return replica;
+    }
+
+    private Node startLoadingAside(Node replica, Node master) throws IOException {
+        set(replica, "key-load-delay", SLOW);
+        try (TestClient client = master.connect()) {
             client.text("MULTI");
             client.text("CLIENT", "KILL", "TYPE", "replica");
             client.text("SET", "later", "x".repeat(1_000_000));
@@ -298,7 +308,10 @@ class SyncingReplicaIT {
     @EnumSource
     void whileLoadingAsideItServesWhatItHad(Maker maker) throws Exception {
         Node master = master();
-        Node replica = loadingAside(maker, master);
+        Node replica = inSync(maker, master);
+        // Otherwise the socket buffers could take the whole dump, and the load would succeed without the master.
+        set(master, "rdb-key-save-delay", SLOW);
+        startLoadingAside(replica, master);
         checkInfo(replica, "loading:0", "async_loading:1", "master_link_status:down", "master_sync_in_progress:1");
         check(replica, WHILE_LOADING_ASIDE);
         master.close();
