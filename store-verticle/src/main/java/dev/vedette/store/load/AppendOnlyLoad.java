@@ -274,8 +274,7 @@ final class AppendOnlyLoad {
 
     private void loaded() {
         StoredPosition position = files().position();
-        StoredPosition.Point point =
-                position == null || position.isAltered() || skippedCommands ? null : position.point();
+        StoredPosition.Point point = position == null || skippedCommands ? null : position.point();
         if (point != null) {
             readRecent(point, recent -> end(new Outcome.Loaded(files(), point, null, recent, database)));
             return;
@@ -286,7 +285,8 @@ final class AppendOnlyLoad {
                     "The AOF does not match its stored replication position: it was edited, or cut short by a power"
                             + " loss. Replication will use a full sync.");
         }
-        StoredPosition.Point estimate = position == null || skippedCommands ? null : position.estimate();
+        StoredPosition.Point estimate =
+                position == null || position.isAltered() || skippedCommands ? null : position.estimate();
         end(new Outcome.Loaded(files(), null, estimate, NONE, database));
     }
 

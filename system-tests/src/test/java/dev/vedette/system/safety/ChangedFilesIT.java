@@ -123,11 +123,13 @@ class ChangedFilesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "KILL"})
-    void aChangedByteInAValueFailsTheCheck(String signal) throws Exception {
+    void aChangedByteInAValueFailsTheCheckAndLosesTheOffset(String signal) throws Exception {
         try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE, "appendonly yes");
-            attach(servers.start(Maker.VEDETTE), master);
+            Node replica = servers.start(Maker.VEDETTE);
+            attach(replica, master);
             run(master, "SET balance 1000", "WAITAOF 1 0 0");
+            stop(replica, "KILL");
             stop(master, signal);
             Path increment = aofFile(master, "incr");
             assertEquals(0, Program.bin("vedette", "check", increment).run().status());
@@ -138,6 +140,8 @@ class ChangedFilesIT {
                 assertEquals(1, result.status(), result.output());
                 assertTrue(result.out().contains("does not match the checksum"), result.output());
             }
+            start(master);
+            assertEquals("0", master.info("replication", "master_repl_offset"));
         }
     }
 
