@@ -233,10 +233,13 @@ class NodeOperationsIT {
         assertCopyIsRefused(dead);
         assertTrue(group.group(4, survivor, "remove", group.host(dead)).contains("Start a node on another host first"));
         group.start(4, List.of(survivor, dead));
+        // The new host takes the Raft leadership if the master's host has won the election.
         Eventually.match(
                 "the new host votes",
-                () -> NodeGroup.nodesWhere(group.status(1), "voter", "follower"),
-                voters -> voters.contains(4));
+                () -> group.status(1),
+                status -> Stream.of("leader", "follower")
+                        .anyMatch(role ->
+                                NodeGroup.nodesWhere(status, "voter", role).contains(4)));
         group.group(0, 4, "remove", group.host(dead));
         group.awaitHealthy();
         assertHasSettings(4);
