@@ -87,6 +87,22 @@ public final class ReplicationOutbox {
         out.accept(record);
     }
 
+    /**
+     * Reports the fsynced offset. The report overtakes later changes, or the master would wait for their fsync too. It
+     * stays behind any other record, which may change the history that the offset belongs to.
+     */
+    void tellSaved(long offset) {
+        ToReplication saved = new ToReplication.SavedUpTo(offset);
+        release();
+        if (held.stream()
+                .allMatch(record ->
+                        record instanceof ToReplication.ChangeBatch || record instanceof ToReplication.AckNow)) {
+            tellAtOnce(saved);
+        } else {
+            tell(saved);
+        }
+    }
+
     /** Returns the current replication IDs and offset. */
     public StreamIdentity identity() {
         return replication.identity(changes.offset());

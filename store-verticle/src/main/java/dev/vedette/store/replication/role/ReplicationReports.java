@@ -1,6 +1,5 @@
 package dev.vedette.store.replication.role;
 
-import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
@@ -168,7 +167,7 @@ public final class ReplicationReports {
             toldSaved = Long.MIN_VALUE;
         } else if (upTo != toldSaved) {
             toldSaved = upTo;
-            outbox.tell(new ToReplication.SavedUpTo(upTo));
+            outbox.tellSaved(upTo);
         }
     }
 
