@@ -16,8 +16,8 @@ from typing import NamedTuple
 from fixture.waiting import require
 
 from . import (checkout, churn, clusters, cold, commands, console, cores, cutovers, documents, embedded, eviction, failovers, first_calls,
-               footprint, histories, hosts, large, limits, lua, nodes, outages, partitions, persistence, production, proportion, quorums,
-               replication, single_client, startup, sweep, tails, texts, tls, usage, vectors, workloads)
+               footprint, histories, hosts, large, limits, lua, master_port, nodes, outages, partitions, persistence, production,
+               proportion, quorums, replication, single_client, startup, sweep, tails, texts, tls, usage, vectors, workloads)
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -60,6 +60,7 @@ ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
 # `quick` and `summary` cannot select these, because they need other rounds, peers or tools.
 SECTIONS |= {
     "sweep": Section(sweep.method, sweep.measure, sweep.CASES, sweep.ranking),
+    "master-port": Section(master_port.method, master_port.measure, master_port.CASES, master_port.ranking),
     "outage": Section(outages.method, outages.measure, outages.CASES),
     "production": Section(production.method, production.measure, production.CASES),
     "cores": Section(cores.method, cores.measure, cores.CASES),

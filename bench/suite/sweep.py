@@ -35,14 +35,14 @@ def parse(commands: str) -> list[list[str]]:
     return [command.split() for command in commands.split(";")]
 
 
-def pipelines(commands: str, count: int, depth: int) -> Iterator[tuple[int, bytes]]:
-    """Yields the number of operations and the requests of each pipeline. Its last reply is END."""
+def pipelines(commands: str, count: int, depth: int, ending: bytes = b"") -> Iterator[tuple[int, bytes]]:
+    """Yields the number of operations and the requests of each pipeline. They are followed by `ending`, and the last reply is END."""
     slot = "@" * len(str(FIRST))
     encoded = b"".join(traffic.encode(*map(str.encode, command)) for command in parse(commands.replace("@", slot)))
     pieces = encoded.split(slot.encode())
     for first in range(0, count, depth):
         operations = [(b"%d" % (FIRST + index)).join(pieces) for index in range(first, min(count, first + depth))]
-        yield len(operations), b"".join([*operations, traffic.encode(b"ECHO", END)])
+        yield len(operations), b"".join([*operations, ending, traffic.encode(b"ECHO", END)])
 
 
 def drain(connection: Connection) -> None:
@@ -79,28 +79,46 @@ class Clients:
         if self.case.pause_seconds:
             time.sleep(self.case.pause_seconds)
 
-    def cpu_seconds(self) -> float:
-        """Leaves out the JIT compilers, because one late compilation would double the result of a short round."""
+    def seconds(self) -> float:
+        """Returns the CPU time without the JIT compilers, because one late compilation would double the result of a short round."""
         return usage.cpu_seconds(self.server) - jit.compiler_seconds([self.server.process.pid])
 
     def run(self, load: Iterable[tuple[int, bytes]], seconds: float = SLOW_LIMIT_S) -> float:
-        """Sends pipelines until they or the time end. Returns the server's CPU µs per operation. Fails after an error reply."""
-        cpu, deadline, done = self.cpu_seconds(), time.monotonic() + seconds, 0
+        """Sends pipelines until they or the time end. Returns the µs per operation. Fails after an error reply."""
+        before, deadline, done = self.seconds(), time.monotonic() + seconds, 0
         for operations, requests in load:
             self.send(requests)
             done += operations
             if time.monotonic() > deadline:
                 break
-        micros = (self.cpu_seconds() - cpu) / done * 1e6
+        micros = (self.seconds() - before) / done * 1e6
         errors = self.sender.call("INFO", "errorstats")
         require("errorstat_" not in errors, f"{self.server.name} replied with errors: {errors}")
         return micros
 
+    def prepare(self, pids: list[int], plan: Plan, ending: bytes = b"") -> Iterator[tuple[int, bytes]]:
+        """Writes the case's data, and warms up these processes. Returns the case's pipelines, in an endless cycle."""
+        case = self.case
+        for fill in case.data:
+            self.run(pipelines(fill.commands, fill.times, case.depth))
+        numbers = case.depth if "@" not in case.operation else case.numbers // 100 if case.once else case.numbers
+        one_pass = list(pipelines(case.operation, numbers, case.depth, ending))
+        self.run(one_pass)  # gives every server the same data, however fast it is
+        load = itertools.cycle(one_pass)
+        if jit.compiler_seconds(pids):
+            jit.repeat_until_compiled(pids, lambda: self.run(load, 2 * plan.round_seconds))
+        return load
+
+
+def has_commands(server: Node, case: Case) -> bool:
+    known = None not in server.call("COMMAND", "INFO", *{command[0] for command in parse(case.operation)})
+    require(known or server.name != OURS, "the case has an unknown command")
+    return known
+
 
 def run(server: Node, case: Case, plan: Plan) -> list[dict[str, float]]:
     """Returns the CPU time of each round and then the memory, or nothing if the server lacks a command."""
-    if None in server.call("COMMAND", "INFO", *{command[0] for command in parse(case.operation)}):
-        require(server.name != OURS, "the case has an unknown command")
+    if not has_commands(server, case):
         return []
     usage.take_peak_mib(server)
     used, resident = probes.used_mib(server), usage.resident_mib(server)
@@ -110,14 +128,7 @@ def run(server: Node, case: Case, plan: Plan) -> list[dict[str, float]]:
             limit = int((probes.used_mib(server) + case.cache_mib) * usage.MIB)
             clients.sender.call("CONFIG", "SET", "maxmemory", limit, "maxmemory-policy", "allkeys-lru")
             stack.callback(clients.sender.call, "CONFIG", "SET", "maxmemory", 0, "maxmemory-policy", "noeviction")
-        for fill in case.data:
-            clients.run(pipelines(fill.commands, fill.times, case.depth))
-        numbers = case.depth if "@" not in case.operation else case.numbers // 100 if case.once else case.numbers
-        one_pass = list(pipelines(case.operation, numbers, case.depth))
-        clients.run(one_pass)  # gives every server the same data, however fast it is
-        load, pids = itertools.cycle(one_pass), [server.process.pid]
-        if jit.compiler_seconds(pids):
-            jit.repeat_until_compiled(pids, lambda: clients.run(load, 2 * plan.round_seconds))
+        load = clients.prepare([server.process.pid], plan)
         if case.once:
             clients.sender.call("FLUSHALL", "SYNC")
             rounds = [clients.run(pipelines(case.operation, plan.scaled(case.numbers), case.depth))]
@@ -155,14 +166,14 @@ def peer_median(row: Row) -> float | None:
 
 def ratio(row: Row) -> float:
     theirs = peer_median(row)
-    return 0 if theirs is None else row.median(OURS) / max(theirs, FLOORS[row.metric])
+    return 0 if theirs is None else row.median(OURS) / max(theirs, FLOORS.get(row.metric, 0))
 
 
 def cells(row: Row) -> list[str]:
     ours, theirs = row.median(OURS), peer_median(row)
     if theirs is None:
         return [number(ours), ""]
-    return [f"{number(ours)} / {number(theirs)}", f"{ratio(row):.2f}" if ours > FLOORS[row.metric] else ""]
+    return [f"{number(ours)} / {number(theirs)}", f"{ratio(row):.2f}" if ours > FLOORS.get(row.metric, 0) else ""]
 
 
 def ranking(results: Results) -> str:

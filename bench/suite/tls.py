@@ -1,6 +1,7 @@
 """SET and GET over TLS."""
 import subprocess
 from collections.abc import Sequence
+from pathlib import Path
 
 from fixture.deployment import Deployment
 from fixture.network import free_port
@@ -18,12 +19,18 @@ def method(plan: Plan) -> str:
     return f"The server has a P-256 certificate, and the clients have none. {commands.method(plan)}"
 
 
+def write_certificate(directory: Path) -> tuple[Path, Path]:
+    """Returns a self-signed certificate and its key."""
+    certificate, key = directory / "server.crt", directory / "server.key"
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                    "-subj", "/CN=localhost", "-out", certificate, "-keyout", key], check=True, capture_output=True)
+    return certificate, key
+
+
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     keys, options = plan.key_count(rounds.KEYS), {}
     with Deployment() as deployment:
-        certificate, key = deployment.root / "server.crt", deployment.root / "server.key"
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
-                        "-subj", "/CN=localhost", "-out", certificate, "-keyout", key], check=True, capture_output=True)
+        certificate, key = write_certificate(deployment.root)
         for program in pool.programs:
             port = free_port()
             server = deployment.server(program, f"tls-port {port}", f'tls-cert-file "{certificate}"', f'tls-key-file "{key}"',
