@@ -50,7 +50,7 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
               options=[value("--gb", "cache_gib", "maxmemory in GiB", positive), MINUTES], peers=()),
     Benchmark(Plan("sweep", round_seconds=0.05), "Every command family: CPU and memory against the better peer, worst first; 4 min",
               options=[value("--idle-connections", "idle_connections", "stay open during every case", count_or_zero)]),
-    Benchmark(Plan("master-port", round_seconds=0.1), "The sweep through a node's master port, with and without TLS; 25 min"),
+    Benchmark(Plan("master-port", round_seconds=0.1), "The sweep through a node's master port, with and without TLS; 30 min"),
 
     Benchmark(Plan("set-get", least_ratios={1: 0.8, 16: 1.0, 64: 1.2}),
               "SET and GET at three pipeline depths; fails below a minimum ratio to a peer", ["commands/set", "commands/get"]),
