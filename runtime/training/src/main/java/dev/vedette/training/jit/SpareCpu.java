@@ -35,6 +35,7 @@ final class SpareCpu {
     private final Path loop;
     private final BooleanSupplier hasClients;
     private long budgetMillis;
+    private boolean shared;
     private long otherTicks;
     private long loopTicks;
     private long totalTicks;
@@ -66,6 +67,7 @@ final class SpareCpu {
     void await() throws InterruptedException {
         for (Load load = sample(); load != Load.NONE; load = sample()) {
             if (load == Load.OTHER_PROCESSES) {
+                shared = true;
                 if (budgetMillis <= 0) {
                     return;
                 }
@@ -73,6 +75,11 @@ final class SpareCpu {
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
+    }
+
+    /** Returns whether {@link #await} has ever found other processes busy. */
+    boolean isShared() {
+        return shared;
     }
 
     /** Returns when the server has no clients, or after the given time. */

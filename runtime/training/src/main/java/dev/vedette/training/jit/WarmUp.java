@@ -35,8 +35,8 @@ import java.util.regex.Pattern;
  * and slows all clients.
  *
  * <p>There are three servers: a master, its replica and one that runs {@link EveryCommand}. They use their own Vert.x
- * instance, a temporary directory, loopback ports and a random password, and leave nothing behind. The warm-up works a
- * third of the time and sleeps for the rest. It works far less while the real server has clients, and pauses while that or other processes are busy. A failure stops only
+ * instance, a temporary directory, loopback ports and a random password, and leave nothing behind. On a machine that
+ * other processes keep busy, the warm-up works a third of the time. It works far less while the real server has clients, and pauses while that or other processes are busy. A failure stops only
  * the warm-up.
  *
  * <p>The master writes an AOF if the real server does. Replies then wait for the disk, and compiled code that has never seen
@@ -107,7 +107,7 @@ final class WarmUp {
     private static final Duration TIMEOUT = Duration.ofSeconds(TIMEOUT_SECONDS);
     private static final long POLL_MILLIS = 5;
     private static final Pattern USED_MEMORY = Pattern.compile("used_memory:(\\d+)");
-    /** After each step, sleep for this multiple of the step's duration. */
+    /** On a shared machine, sleep for this multiple of each step's duration. */
     private static final int SLEEP_FACTOR = TRAINING ? 0 : 2;
 
     /** The same while the real server has clients, whose commands would wait for the CPU, the disk and the GC. */
@@ -415,7 +415,7 @@ final class WarmUp {
         long began = System.nanoTime();
         work.run();
         Duration took = Duration.ofNanos(System.nanoTime() - began);
-        TimeUnit.NANOSECONDS.sleep(SLEEP_FACTOR * took.toNanos());
+        TimeUnit.NANOSECONDS.sleep(cpu.isShared() ? SLEEP_FACTOR * took.toNanos() : 0);
         cpu.yieldToClients(took.multipliedBy(YIELDING_SLEEP_FACTOR));
     }
 

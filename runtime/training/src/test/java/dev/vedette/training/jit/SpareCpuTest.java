@@ -1,7 +1,9 @@
 package dev.vedette.training.jit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +38,19 @@ class SpareCpuTest {
         assertEquals(SpareCpu.Load.NONE, cpu.sample(), "the sample is too short");
         ticks(130, 1_000_120, 0);
         assertEquals(SpareCpu.Load.OTHER_PROCESSES, cpu.sample());
+    }
+
+    @Test
+    void aMachineStaysSharedOnceOtherProcessesWereBusy() throws IOException, InterruptedException {
+        SpareCpu cpu = new SpareCpu(ticks(0, 100, 0), loop(0), Duration.ZERO, () -> false);
+        ticks(100, 100, 100);
+        cpu.await();
+        assertFalse(cpu.isShared());
+        ticks(200, 100, 100);
+        cpu.await();
+        ticks(200, 200, 100);
+        cpu.await();
+        assertTrue(cpu.isShared());
     }
 
     @Test
