@@ -112,6 +112,9 @@ final class RelayEnd extends ChannelInboundHandlerAdapter {
             stallIf(early.readableBytes() > (moreFit ? EARLY_BYTES_MAX : BUFFER_BYTES / 8));
         } else {
             target.write(bytes);
+            if (!target.channel.isWritable()) {
+                target.pipeline.flush(); // usually succeeds, which saves stopping and resuming the reads
+            }
             stallIf(!target.channel.isWritable());
         }
     }
