@@ -42,6 +42,9 @@ final class BusMembership extends HazelcastClusterManager {
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int PROBES_PER_REPAIR = 5;
 
+    /** Outlasts {@link BusRepair#JOIN_SECONDS_MAX}, after which the entries of a former member are removed. */
+    private static final int SETTLED_REPAIRS = 9;
+
     private final Cluster cluster;
     /** The members that are moving to the merged cluster, by bus node ID. */
     private final Map<String, Member> moving = new ConcurrentHashMap<>();
@@ -117,12 +120,17 @@ final class BusMembership extends HazelcastClusterManager {
 
     private void maintainRoutes(NodeInfo own) {
         Future<Void> repaired = Future.succeededFuture();
+        SettledMembers settled = new SettledMembers(SETTLED_REPAIRS);
         for (long round = 1; isActive(); round++) {
-            if (round % PROBES_PER_REPAIR == 0 && repaired.isComplete()) {
-                repaired = Future.<Void>future(result -> super.setNodeInfo(own, result))
-                        .compose(_ -> repair.run(known.addresses()));
-            }
             try {
+                if (round % PROBES_PER_REPAIR == 0
+                        && !settled.skipsRound(
+                                cluster.getMembers(),
+                                repaired.succeeded() && known.inDoubt().isEmpty())
+                        && repaired.isComplete()) {
+                    repaired = Future.<Void>future(result -> super.setNodeInfo(own, result))
+                            .compose(_ -> repair.run(known.addresses()));
+                }
                 routes().probe();
                 known.forgetPlacesBut(getNodes());
             } catch (IOException | HazelcastInstanceNotActiveException notNow) {

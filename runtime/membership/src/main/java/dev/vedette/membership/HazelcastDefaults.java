@@ -30,12 +30,16 @@ final class HazelcastDefaults {
             // A connection attempt during a partition must not outlast it. The kernel's SYN backoff grows to a minute.
             Map.entry("hazelcast.socket.connect.timeout.seconds", "2"),
             // Detect dead members quickly. Vedette's safety does not depend on this detection.
-            Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
+            Map.entry("hazelcast.heartbeat.interval.seconds", "2"),
             Map.entry(HEARTBEAT_TIMEOUT, "10"),
             Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
             Map.entry("hazelcast.merge.next.run.delay.seconds", "1"),
             // Vert.x would keep a stale list of an address's subscribers until their next change.
             Map.entry("hazelcast.partition.migration.stale.read.disabled", "true"),
+            // Nothing reads what these periodic tasks collect.
+            Map.entry("hazelcast.metrics.enabled", "false"),
+            Map.entry("hazelcast.health.monitoring.level", "OFF"),
+            Map.entry("hazelcast.slow.operation.detector.enabled", "false"),
             Map.entry("hazelcast.operation.thread.count", "2"),
             Map.entry("hazelcast.operation.generic.thread.count", "2"),
             Map.entry("hazelcast.io.thread.count", "1"),
@@ -50,6 +54,7 @@ final class HazelcastDefaults {
                 PORTS_TO_TRY,
                 Math.min(PORTS_TO_TRY_MAX, config.getNetworkConfig().getPortCount()));
 
+        config.getCRDTReplicationConfig().setReplicationPeriodMillis(Integer.MAX_VALUE); // no such data exists
         // A lost operation blocks the event bus until it times out. One to a dead member should last until its removal.
         int seconds = Math.clamp(heartbeatSeconds(config), CALL_SECONDS_MIN, CALL_SECONDS_MAX);
         setTimeout(config, "hazelcast.operation.call.timeout.millis", TimeUnit.SECONDS.toMillis(seconds));

@@ -97,7 +97,9 @@ final class HostWatch {
             members.merge(member.getAddress().getInetAddress(), problem, (one, other) -> one.isEmpty() ? other : one);
         }
         Map<InetAddress, Map<Integer, Answer>> ports = new HashMap<>();
-        Map<Address, Answer> answers = hasMembersOnAllHosts(members.keySet()) ? Map.of() : search.probe();
+        boolean complete = hasMembersOnAllHosts(members.keySet());
+        search.allHostsPresent = complete && listed().size() == entries().size();
+        Map<Address, Answer> answers = complete ? Map.of() : search.probe();
         for (Map.Entry<Address, Answer> asked : answers.entrySet()) {
             ports.computeIfAbsent(asked.getKey().getInetAddress(), host -> new TreeMap<>())
                     .put(asked.getKey().getPort(), asked.getValue());
@@ -176,18 +178,22 @@ final class HostWatch {
      */
     private Set<String> listed() {
         Set<String> hosts = new TreeSet<>();
-        for (String entry : hazelcast
-                .getConfig()
-                .getNetworkConfig()
-                .getJoin()
-                .getTcpIpConfig()
-                .getMembers()) {
+        for (String entry : entries()) {
             String host = AddressUtil.getAddressHolder(entry).getAddress();
             if (!host.contains("*") && !host.matches("[0-9.]+-[0-9.-]+")) {
                 hosts.add(host);
             }
         }
         return hosts;
+    }
+
+    private List<String> entries() {
+        return hazelcast
+                .getConfig()
+                .getNetworkConfig()
+                .getJoin()
+                .getTcpIpConfig()
+                .getMembers();
     }
 
     /** Returns the event bus ports that do not accept connections, by bus node ID. */

@@ -50,7 +50,13 @@ final class MemberSearch extends TcpIpJoiner {
     private static final Comparator<Address> MERGE_ORDER =
             Comparator.comparing(address -> "[" + address.getHost() + "]:" + address.getPort());
 
+    private static final int SETTLED_SEARCHES = 20;
+
     private final MemberAdmission admission;
+    private final SettledMembers settled = new SettledMembers(SETTLED_SEARCHES);
+
+    /** Whether {@link HostWatch} has last found a member on every configured host. */
+    volatile boolean allHostsPresent;
 
     private MemberSearch(Node node, MemberAdmission admission) {
         super(node);
@@ -105,6 +111,13 @@ final class MemberSearch extends TcpIpJoiner {
         @Nullable
         MemberSearch search() {
             return search;
+        }
+    }
+
+    @Override
+    public void searchForOtherClusters() {
+        if (!settled.skipsRound(clusterService.getMembers(), allHostsPresent)) {
+            super.searchForOtherClusters();
         }
     }
 
