@@ -2,6 +2,7 @@
 """Checks that three default nodes keep their master, and every acknowledged write, while they are slow or busy.
 
 The conditions run in turn on one group, on two cores, while a client writes through a replica's master port:
+  idle           no client, so that the group rests
   load           50 pipelining clients, beside a Maven build of this repository's last commit
   slow-disk      every fsync takes 600 ms longer
   lossy-network  each packet between nodes is delayed by 40 to 60 ms, and 1 % are lost
@@ -46,10 +47,14 @@ def run_condition(name: str, trial: Trial, writer: Writer) -> None:
 
 
 def run(names: Sequence[str], trial: Trial) -> None:
+    if "idle" in names:
+        print(f"{time.strftime('%T')} idle: {CONDITIONS['idle'](trial)}", flush=True)
     with Writer(lambda: trial.entry, pause_s=0.01, timeout_s=30, source=CLIENT_HOST) as writer:
         writer.await_progress()
+        trial.require_same_master()
         for name in names:
-            run_condition(name, trial, writer)
+            if name != "idle":
+                run_condition(name, trial, writer)
     lost = writer.lost(trial.master)
     require(not lost, f"{len(lost):,} acknowledged writes were lost, such as {lost[:3]}")
     print(f"{trial.master} stayed the master in epoch {trial.tenure.epoch}, and has all {len(writer.acknowledged):,} acknowledged writes.")

@@ -80,7 +80,7 @@ def programs() -> Iterator[Unit]:
         yield Unit("history/unconfirmed", "system-tests/check_history.py --kinds unconfirmed", "build", "namespaces")
         yield Unit("history/slow-disks", "system-tests/check_history.py --kinds quorum,nodes --rounds 1 --fsync-delay 20",
                    "build", "namespaces")
-    conditions = {"load": "redis", "slow-disk": "", "lossy-network": "", "scripts": "", "full-sync": "large_machine"}
+    conditions = {"idle": "", "load": "redis", "slow-disk": "", "lossy-network": "", "scripts": "", "full-sync": "large_machine"}
     for condition, needs in ({"selected": ""} if os.environ.get("ARGS") else conditions).items():
         arguments = "$ARGS" if condition == "selected" else f"--conditions {condition}"
         yield Unit(f"stability/{condition}", f"system-tests/check_stability.py {arguments}", "build", f"namespaces environments {needs}")

@@ -3,6 +3,7 @@ import os
 import time
 from collections.abc import Callable
 
+from fixture.group import voter_status
 from fixture.lossy_links import LossyLinks
 from fixture.node import SLOW_LIMIT_S, Node
 from fixture.program import HOME
@@ -16,10 +17,32 @@ SCRIPT_SECONDS = 3
 SPIN = "local began = os.clock() while os.clock() - began < tonumber(ARGV[1]) do end"
 REBUILD = 'while true; do rm -rf "$1"; mkdir "$1"; git -C "$0" archive HEAD | tar -x -C "$1"; make -C "$1" jars; done'
 VALUE_BYTES = 64 * 1024
+# A replica of a group that is awake gets about ten PINGs, polls and hellos per second.
+IDLE_SAMPLE_S, IDLE_COMMANDS_MAX = 3, 15
 
 
 def statistic(server: Node, name: str) -> int:
     return int(eventually(f"the statistics of {server}", lambda: server.info("stats"))[name])
+
+
+def idle(trial: Trial) -> str:
+    """Must run without the writing client."""
+    replica = trial.group.replicas()[0]
+
+    def commands_at_rest() -> int:
+        before = statistic(replica, "total_commands_processed")
+        time.sleep(IDLE_SAMPLE_S)
+        count = statistic(replica, "total_commands_processed") - before
+        require(count <= IDLE_COMMANDS_MAX, f"{replica} got {count} commands in {IDLE_SAMPLE_S} s")
+        return count
+
+    def leaders() -> list[str]:
+        return [voter_status(sentinel)["leader"] for sentinel in trial.group.sentinels]
+
+    count, before = eventually("the group's rest", commands_at_rest, 120), leaders()
+    trial.wait()
+    require(leaders() == before, f"an election: the voters' leaders were {before}, and are now {leaders()}")
+    return f"a replica gets {count} commands in {IDLE_SAMPLE_S} s"
 
 
 def load(trial: Trial) -> str:
@@ -91,4 +114,4 @@ def full_sync(trial: Trial) -> str:
 
 # The full sync is last, because its data stays.
 CONDITIONS: dict[str, Callable[[Trial], str]] = {
-    "load": load, "slow-disk": slow_disk, "lossy-network": lossy_network, "scripts": scripts, "full-sync": full_sync}
+    "idle": idle, "load": load, "slow-disk": slow_disk, "lossy-network": lossy_network, "scripts": scripts, "full-sync": full_sync}

@@ -59,13 +59,16 @@ export function sample({rows, columns, step}, index, id) {
     const value = rows[row]?.nodes[id]?.[columns.indexOf(column)];
     return value >= 0 ? value : NaN;
   };
-  const adjacent = index > 0 && index < rows.length - 1 && rows[index].at - rows[index - 1].at === step;
-  const elapsedMillis = read(index, 'reportedAt') - read(index - 1, 'reportedAt') || NaN;
+  // An idle server reports rarely, so several rows can repeat one report.
+  let before = index - 1;
+  while (read(before, 'reportedAt') === read(index, 'reportedAt')) before--;
+  const adjacent = before >= 0 && index < rows.length - 1 && rows[index].at - rows[before].at === (index - before) * step;
+  const elapsedMillis = read(index, 'reportedAt') - read(before, 'reportedAt');
   return {
     value: column => read(index, column),
     rate: column => {
       // A restart or CONFIG RESETSTAT sets a counter back.
-      const increase = read(index, column) - read(index - 1, column);
+      const increase = read(index, column) - read(before, column);
       return adjacent && increase >= 0 ? 1000 * increase / elapsedMillis : NaN;
     },
   };

@@ -3,6 +3,7 @@ package dev.vedette.sentinel;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.OperationTimeoutException;
 import dev.vedette.bus.remote.NodeName;
+import dev.vedette.bus.remote.StatusPace;
 import dev.vedette.sentinel.act.HazelcastLink;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.decide.Effect;
@@ -22,12 +23,13 @@ import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects this sentinel to the Hazelcast cluster: publishes its status every second, forwards events, ballots and
+ * Connects this sentinel to the Hazelcast cluster: publishes its status at its {@link StatusPace}, forwards events, ballots and
  * master switches, and serves console commands. Does nothing until a cluster is joined.
  */
 final class HazelcastParticipant implements Reports.Listener {
 
-    private static final long STATUS_PERIOD_MS = 1000;
+    /** A failover reports a dozen events in a row. A status after each would delay it. */
+    private static final long CHANGE_DELAY_MS = 200;
 
     private final Vertx vertx;
     private final RuntimeState runtime;
@@ -35,9 +37,11 @@ final class HazelcastParticipant implements Reports.Listener {
     private final SentinelServer server;
     private final QuorumGroups quorum;
     private final Logger log;
+    private final StatusPace pace;
     private @Nullable HazelcastLink cluster;
     private String answeringAs = "";
     private long statusTimer = -1;
+    private long changeTimer = -1;
     private boolean closed;
 
     HazelcastParticipant(
@@ -53,6 +57,7 @@ final class HazelcastParticipant implements Reports.Listener {
         this.server = server;
         this.quorum = quorum;
         this.log = log;
+        pace = new StatusPace(runtime::isResting);
     }
 
     /** Retries after a timeout, because a network partition can lose an operation. */
@@ -65,9 +70,16 @@ final class HazelcastParticipant implements Reports.Listener {
                     cluster = joined;
                     joined.shareBus(quorum::useBus);
                     log.log(Level.DEBUG, "Exchanging votes and announcements through the Hazelcast cluster");
-                    joined.answerStatus(() -> status(joined));
+                    joined.answerStatus(() -> {
+                        pace.wake();
+                        return status(joined);
+                    });
                     joined.publish(status(joined));
-                    statusTimer = vertx.setPeriodic(STATUS_PERIOD_MS, timer -> joined.publish(status(joined)));
+                    statusTimer = vertx.setPeriodic(StatusPace.TICK_MILLIS, _ -> {
+                        if (pace.tick()) {
+                            joined.publish(status(joined));
+                        }
+                    });
                     return Future.succeededFuture();
                 })
                 .recover(failure -> failure instanceof OperationTimeoutException && !closed
@@ -91,7 +103,8 @@ final class HazelcastParticipant implements Reports.Listener {
             answeringAs = name;
             joined.answerCommands(name, server::answerConsole);
         }
-        return new NodeStatus(name, NodeStatus.SENTINEL, System.currentTimeMillis(), ByteText.decode(server.info()));
+        return new NodeStatus(
+                name, NodeStatus.SENTINEL, System.currentTimeMillis(), pace.announce(ByteText.decode(server.info())));
     }
 
     @Override
@@ -107,8 +120,11 @@ final class HazelcastParticipant implements Reports.Listener {
                 sign(level),
                 type,
                 ByteText.decode(text)));
-        if (level == Effect.Level.WARNING) {
-            joined.publish(status(joined));
+        if (level == Effect.Level.WARNING && changeTimer < 0) {
+            changeTimer = vertx.setTimer(CHANGE_DELAY_MS, _ -> {
+                changeTimer = -1;
+                joined.publish(status(joined));
+            });
         }
     }
 
@@ -144,6 +160,7 @@ final class HazelcastParticipant implements Reports.Listener {
     Future<Void> close() {
         closed = true;
         vertx.cancelTimer(statusTimer);
+        vertx.cancelTimer(changeTimer);
         @Nullable HazelcastLink joined = cluster;
         return joined == null ? Future.succeededFuture() : joined.close();
     }

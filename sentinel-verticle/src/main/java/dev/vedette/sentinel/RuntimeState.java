@@ -5,6 +5,7 @@ import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
+import dev.vedette.sentinel.decide.Sentinel;
 import dev.vedette.sentinel.decide.State;
 import dev.vedette.syntax.RandomId;
 import java.util.function.Consumer;
@@ -21,6 +22,7 @@ final class RuntimeState {
     private SentinelSettings settings;
     private Rules rules;
     private State state;
+    private volatile boolean resting;
 
     /** Starts with an empty state. The masters are restored later, once their host names are resolved. */
     RuntimeState(SentinelConfig config, FailureClock clock) {
@@ -82,5 +84,11 @@ final class RuntimeState {
 
     void use(State newState) {
         state = newState;
+        resting = Sentinel.isResting(newState);
+    }
+
+    /** See {@link Sentinel#isResting}. Thread-safe. */
+    boolean isResting() {
+        return resting;
     }
 }

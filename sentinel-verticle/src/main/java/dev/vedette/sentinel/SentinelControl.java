@@ -63,6 +63,11 @@ public final class SentinelControl {
                 name, master -> Future.succeededFuture(quorum.status(master).awaitsVote()));
     }
 
+    /** Returns whether the group is healthy and unused, so that periodic checks can run rarely. */
+    public boolean isResting() {
+        return runtime.isResting();
+    }
+
     /** Returns the sections of INFO that describe the monitored masters, their voters and the node. */
     public Future<String> mastersInfo() {
         return onLoop(() -> Future.succeededFuture(server.mastersInfo()));

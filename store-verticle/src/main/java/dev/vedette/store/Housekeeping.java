@@ -4,6 +4,7 @@ import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.platform.heap.CompactionPolicy;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.client.ClientRotation;
+import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,9 @@ final class Housekeeping {
     static final long CYCLE_MILLIS = 100;
 
     private static final int CYCLES_PER_SECOND = (int) (1000 / CYCLE_MILLIS);
+
+    /** Longer than the second between two checks of {@link #isDataInUse}. */
+    private static final int IN_USE_CYCLES = 12;
 
     private static final long DORMANT_AFTER_MILLIS = 2000;
 
@@ -47,12 +51,14 @@ final class Housekeeping {
     private long cycles;
     private long commandsCounted;
     private long dataAccesses;
-    private long accessedCycle = -CYCLES_PER_SECOND;
+    private long accessedCycle = -IN_USE_CYCLES;
+    private Settings lastSettings;
     private volatile boolean dataInUse;
 
     Housekeeping(StoreServer server, CompactionPolicy garbage, Consumer<Session> connectionCheck) {
         this.server = server;
         this.garbage = garbage;
+        lastSettings = server.instance.settings();
         this.clients = new ClientRotation(server.clients.registry, CYCLES_PER_SECOND, this::isDormant);
         this.copies = new CopyMemoryGuard(server);
         this.connectionCheck = connectionCheck;
@@ -104,13 +110,18 @@ final class Housekeeping {
     private void noteDataUse() {
         long accesses = server.stats.get(Counter.KEYSPACE_HITS)
                 + server.stats.get(Counter.KEYSPACE_MISSES)
+                + server.stats.get(Counter.TOTAL_ERROR_REPLIES)
                 + server.dataset.persistence.dirty();
-        accessedCycle = accesses == dataAccesses ? accessedCycle : cycles;
+        Settings settings = server.instance.settings();
+        if (accesses != dataAccesses || !settings.equals(lastSettings) || server.clients.pauses.isActive()) {
+            accessedCycle = cycles;
+        }
         dataAccesses = accesses;
-        dataInUse = cycles - accessedCycle < CYCLES_PER_SECOND;
+        lastSettings = settings;
+        dataInUse = cycles - accessedCycle < IN_USE_CYCLES;
     }
 
-    /** Returns whether a key was read or written within about a second. Thread-safe. */
+    /** Returns whether a client has used a key, caused an error, changed a setting or been paused within about a second. Thread-safe. */
     boolean isDataInUse() {
         return dataInUse;
     }

@@ -163,14 +163,19 @@ final class DeploymentWatch {
     private void tick(Observer observer) {
         state.forgetHosts(this::isRemoved);
         state.tick(now());
+        if (state.endPauses(isAlert(observer))) {
+            bus.askStatus();
+        }
         long row = now() / FINEST_ROW_MILLIS;
         if (row == viewedRow && !isAlert(observer) && state.silentOnBus(now()).isEmpty()) {
             return;
         }
         viewedRow = row;
         DeploymentView view = state.view(now());
-        probe.run(view);
-        pauses.run(view);
+        if (!state.areReportsPaused()) {
+            probe.run(view);
+            pauses.run(view);
+        }
         poller.pollAdditionally(extraNodesToPoll(view));
         observer.viewed(view);
     }

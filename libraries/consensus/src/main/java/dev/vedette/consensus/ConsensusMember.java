@@ -40,6 +40,9 @@ public final class ConsensusMember implements Log {
     /** The time without an election or a change of status after which the group counts as steady. */
     private static final long STEADY_NS = TimeUnit.SECONDS.toNanos(20);
 
+    /** The time in which all voters begin or end a rest, and so agree on their timeouts. */
+    private static final long REST_AGREED_NS = TimeUnit.SECONDS.toNanos(2);
+
     private static final long MAINTENANCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long the status keeps the former leader once an election has begun. Commands then wait for a quick one, and are not refused. */
@@ -77,6 +80,8 @@ public final class ConsensusMember implements Log {
     private long ledNs;
 
     private @Nullable Voter lastContact;
+    private boolean resting;
+    private long restChangedNs = System.nanoTime();
     private boolean restarting;
     private boolean recordingVoters;
     private boolean changingVoters;
@@ -218,6 +223,18 @@ public final class ConsensusMember implements Log {
         if (replica != null && suspension == null && term > campaignTerm && hasShortTimeout) {
             campaignTerm = term;
             var _ = workers.run(() -> replica.campaign(term));
+        }
+    }
+
+    @Override
+    public void rest(boolean wanted) {
+        RaftReplica replica = lifecycle.state().replica();
+        resting = wanted && hasShortTimeout;
+        restChangedNs = System.nanoTime();
+        if (replica != null && !closed) {
+            replica.timeout.rest(resting);
+            context.owner().cancelTimer(timer);
+            scheduleTick();
         }
     }
 
@@ -464,9 +481,11 @@ public final class ConsensusMember implements Log {
         return replica != null
                 && status.leader() != null
                 && status.unresponsive().isEmpty()
-                && status.term() != challengedTerm
-                && replica.timeout.toleratesHalfPeriod()
-                && System.nanoTime() - changedNs > STEADY_NS;
+                && System.nanoTime() - restChangedNs > REST_AGREED_NS
+                && (resting
+                        || (status.term() != challengedTerm
+                                && replica.timeout.toleratesHalfPeriod()
+                                && System.nanoTime() - changedNs > STEADY_NS));
     }
 
     private void tick() {
@@ -493,7 +512,7 @@ public final class ConsensusMember implements Log {
                     // the voter already has the whole log, it waits forever unless another entry follows.
                     recordVoters(replica, replica.map(), true);
                 }
-            } else if (System.nanoTime() - contactNs > MAINTENANCE_PERIOD_NS) {
+            } else if (!resting && System.nanoTime() - contactNs > MAINTENANCE_PERIOD_NS) {
                 if (lastContact != null) {
                     known.add(lastContact);
                 }

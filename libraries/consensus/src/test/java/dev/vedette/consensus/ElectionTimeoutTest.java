@@ -31,4 +31,13 @@ class ElectionTimeoutTest {
     void ignoresOutages() {
         assertEquals(500, afterGaps(5, 5000));
     }
+
+    @Test
+    void aRestLengthensItUntilFrequentHeartbeatsHaveResumed() {
+        timeout.rest(true);
+        assertEquals(ElectionTimeout.REST_MS, afterGaps(20, ElectionTimeout.REST_MS / 2));
+        timeout.rest(false);
+        assertEquals(ElectionTimeout.REST_MS, afterGaps(9, 100));
+        assertEquals(500, afterGaps(1, 100), "the gaps of the rest are no delays");
+    }
 }

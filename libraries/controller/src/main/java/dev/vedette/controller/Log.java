@@ -51,6 +51,12 @@ public interface Log {
     /** Starts an election without a timeout or a pre-vote. Does nothing unless this voter still follows the leader of this term. */
     void campaign(long term);
 
+    /**
+     * Lengthens the periods of Raft's heartbeats and timeouts, or restores them. All voters must make the same call within about a second,
+     * and must detect a lost leader by other means meanwhile.
+     */
+    void rest(boolean resting);
+
     /** Makes another voter the leader. Fails on a follower. */
     Future<Void> transferLeadership(String voterId);
 

@@ -39,7 +39,7 @@ final class CommitRules {
 
     private static boolean isConfirmed(NodeView master, boolean votersDecide, long nowMillis) {
         QuorumFields quorum = QuorumFields.of(master.info());
-        boolean isFresh = master.problem().isEmpty() && nowMillis - master.seenMillis() <= REPORT_AGE_MILLIS_MAX;
+        boolean isFresh = master.problem().isEmpty() && nowMillis - master.currentMillis() <= REPORT_AGE_MILLIS_MAX;
         if (!quorum.isActive()) {
             return isFresh || !master.isClusterNode();
         }

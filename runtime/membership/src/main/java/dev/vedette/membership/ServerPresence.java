@@ -1,6 +1,7 @@
 package dev.vedette.membership;
 
 import dev.vedette.bus.remote.MemberBus;
+import dev.vedette.bus.remote.StatusPace;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
@@ -9,9 +10,10 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
- * Represents a server in the Hazelcast cluster. Publishes its {@link NodeStatus} every second, and immediately on
+ * Represents a server in the Hazelcast cluster. Publishes its {@link NodeStatus} at its {@link StatusPace}, and immediately on
  * request or when its role or master link changes. Also executes the console's {@link NodeCommand} requests.
  *
  * <p>A hung node publishes nothing, so other members see it as unresponsive. Runs on the clustered Vert.x instance's
@@ -19,18 +21,19 @@ import java.util.List;
  */
 public final class ServerPresence {
 
-    private static final long PERIOD_MILLIS = 1000;
-
     private final Vertx vertx;
     private final MemberBus bus;
     private final String node;
     private final StoreVerticle store;
+    private final StatusPace pace;
     private final System.Logger log;
     private final List<MemberBus.Subscription> hearings = new ArrayList<>();
     private long timer;
     private volatile boolean infoPending;
 
-    private ServerPresence(Vertx vertx, String node, StoreVerticle store, System.Logger log) {
+    private ServerPresence(
+            Vertx vertx, String node, StoreVerticle store, BooleanSupplier groupRests, System.Logger log) {
+        pace = new StatusPace(groupRests);
         this.vertx = vertx;
         this.bus = MemberBus.of(vertx);
         this.node = node;
@@ -43,9 +46,11 @@ public final class ServerPresence {
      *
      * @param vertx the clustered instance, which may be shared by several nodes in one process
      * @param node the node's {@code host:port}
+     * @param groupRests returns true while the server's group of nodes is healthy and unused; thread-safe
      */
-    public static ServerPresence begin(Vertx vertx, String node, StoreVerticle store, System.Logger log) {
-        ServerPresence presence = new ServerPresence(vertx, node, store, log);
+    public static ServerPresence begin(
+            Vertx vertx, String node, StoreVerticle store, BooleanSupplier groupRests, System.Logger log) {
+        ServerPresence presence = new ServerPresence(vertx, node, store, groupRests, log);
         presence.begin();
         return presence;
     }
@@ -55,11 +60,20 @@ public final class ServerPresence {
         hearings.add(bus.answer(
                 new NodeAddresses(node).command(),
                 command -> store.ask(command.arguments(), command.user(), command.password())));
-        timer = vertx.setPeriodic(0, PERIOD_MILLIS, tick -> publishNow());
+        timer = vertx.setPeriodic(0, StatusPace.TICK_MILLIS, _ -> {
+            if (pace.tick()) {
+                publish();
+            }
+        });
     }
 
     /** Publishes the node's current status. */
     public void publishNow() {
+        pace.wake();
+        publish();
+    }
+
+    private void publish() {
         if (infoPending) {
             return; // The pending INFO request will return the current status.
         }
@@ -69,7 +83,8 @@ public final class ServerPresence {
             if (answer.succeeded()) {
                 bus.publish(
                         NodeStatus.ADDRESS,
-                        new NodeStatus(node, NodeStatus.SERVER, System.currentTimeMillis(), answer.result()));
+                        new NodeStatus(
+                                node, NodeStatus.SERVER, System.currentTimeMillis(), pace.announce(answer.result())));
             } else {
                 log.log(Level.DEBUG, "Cannot get this server's status for the event bus: " + answer.cause());
             }

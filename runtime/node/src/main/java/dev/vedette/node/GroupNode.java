@@ -32,6 +32,7 @@ import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.topology.Group;
 import dev.vedette.training.jit.WarmUpSwitch;
 import io.vertx.core.Context;
@@ -123,6 +124,7 @@ public final class GroupNode {
                 "--master-name " + options.masterName() + " --port " + access.serverPort(),
                 access.secretIds(),
                 durability.founding());
+        Scheduling.useMediumTimeSlice(); // the threads of all parts inherit it
         sentinelVertx = ProcessVertx.start(1, sentinelLog);
         loop = VertxInternals.eventLoopContext(sentinelVertx);
         platform = new EventLoop(loop).platform(log::log);
@@ -388,7 +390,7 @@ public final class GroupNode {
         return node.start(health.extras()).onSuccess(_ -> {
             loop.runOnContext(_ -> follower.reapply());
             WarmUpSwitch.install(config, node, log);
-            member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined)));
+            member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined, control::isResting)));
         });
     }
 

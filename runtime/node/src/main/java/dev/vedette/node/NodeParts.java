@@ -116,6 +116,12 @@ final class NodeParts implements GroupFollower.Parts {
         Optional.ofNullable(forwarder).ifPresent(port -> port.useMaster(Endpoint.of(address.host(), address.port())));
     }
 
+    @Override
+    public boolean isInUse() {
+        StoreVerticle store = server;
+        return store != null && store.isDataInUse();
+    }
+
     /** A part that fails or stalls does not hold back the others. */
     @Override
     public Future<Void> apply(Group group) {

@@ -32,6 +32,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -200,8 +201,13 @@ public final class HostedServer {
 
     /** Starts publishing this node's status to the Hazelcast cluster. Call once, after {@link #start}. */
     public void joined(HazelcastMember member) {
+        joined(member, () -> false);
+    }
+
+    /** The same for the server of a node, which publishes less often while its group rests. */
+    public void joined(HazelcastMember member, BooleanSupplier groupRests) {
         String name = NodeName.of(announcedHost(), config.bindAddresses(), member.host(), announcedPort());
-        presence = ServerPresence.begin(member.vertx(), name, store, log);
+        presence = ServerPresence.begin(member.vertx(), name, store, groupRests, log);
         ClusterVoter running = parts.voter();
         if (running != null) {
             running.join(MemberBus.of(member.vertx()), member.vertx().getOrCreateContext(), member::servers);

@@ -61,6 +61,9 @@ public final class PeerChannel {
         long busRepliedMs = Long.MIN_VALUE / 2;
         boolean busIsPrompt;
 
+        /** When the bus got its first request after its last reply. */
+        long busAwaitedMs = Long.MIN_VALUE / 2;
+
         Route(CommandPool direct) {
             this.direct = direct;
         }
@@ -136,10 +139,12 @@ public final class PeerChannel {
             return direct(route, topic, body);
         }
         route.busProbedMs = nowMs;
+        route.busAwaitedMs = Math.min(route.busAwaitedMs, nowMs);
         Promise<Buffer> first = Promise.promise();
         Future<Buffer> onBus = carrier.request(busName, topic, body, TIMEOUT_MS).andThen(result -> {
             if (isReply(result)) {
                 route.busRepliedMs = FailureClock.SYSTEM.nowMs();
+                route.busAwaitedMs = Long.MAX_VALUE;
                 route.busIsPrompt = route.busRepliedMs - nowMs <= HEDGE_MS;
                 settle(first, result);
             }
@@ -163,10 +168,10 @@ public final class PeerChannel {
         return first.future();
     }
 
-    /** Returns true if the peer has recently replied on the event bus. */
+    /** Returns true if the peer has replied on the event bus, and no later request is overdue there. */
     public boolean isOnBus(HostPort peer) {
         Route route = routes.get(peer);
-        return route != null && FailureClock.SYSTEM.nowMs() - route.busRepliedMs <= BUS_SILENCE_MS;
+        return route != null && route.busAwaitedMs >= FailureClock.SYSTEM.nowMs() - BUS_SILENCE_MS;
     }
 
     private static boolean isReply(AsyncResult<Buffer> result) {

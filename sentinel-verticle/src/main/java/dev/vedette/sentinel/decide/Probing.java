@@ -45,7 +45,7 @@ final class Probing {
         for (int i = 0; i < t.state.peers().size(); i++) {
             Peer peer = t.state.peers().at(i);
             Link link = connection(t, peer.link(), peer.linkId(), peer.address(), false, shortestDownAfter);
-            link = ping(t, link, peer.linkId(), shortestDownAfter);
+            link = ping(t, link, peer.linkId(), t.resting ? Resting.PING_MS : pingPeriodMs(t, shortestDownAfter));
             t.state = t.state.with(StepContext.unchanged(link, peer.link()) ? peer : peer.with(link));
         }
     }
@@ -66,12 +66,16 @@ final class Probing {
         }
         for (int i = 0; i < master.sentinels().size(); i++) {
             KnownSentinel sentinel = master.sentinels().at(i);
-            if (t.at.since(sentinel.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
+            if (t.at.since(sentinel.helloMs()) > helloPeriodMs(t)
                     && t.at.since(sentinel.helloAskedMs()) >= t.rules.ms(Timer.PING_PERIOD)) {
                 master = sendHello(t, master, sentinel);
             }
         }
         return master;
+    }
+
+    private static long helloPeriodMs(StepContext t) {
+        return t.rules.ms(Timer.PUBLISH_PERIOD) * (t.resting ? Resting.HELLO_FACTOR : 1);
     }
 
     private static long masterInfoPeriod(StepContext t, Master master) {
@@ -105,7 +109,8 @@ final class Probing {
         MonitoredServer server = before;
         long downAfterMs = master.settings().downAfterMs();
         Link link = connection(t, server.link(), id, server.address(), true, downAfterMs);
-        link = ping(t, link, id, downAfterMs);
+        boolean isMaster = StepContext.unchanged(before, master.node());
+        link = ping(t, link, id, t.resting && !isMaster ? Resting.PING_MS : pingPeriodMs(t, downAfterMs));
         if (!StepContext.unchanged(link, server.link())) {
             server = server.with(link);
         }
@@ -118,11 +123,9 @@ final class Probing {
             t.act(new Effect.SendInfo(id, awaited));
             server = server.infoAsked(t.now());
         }
-        boolean paused = StepContext.unchanged(before, master.node())
-                ? HandoverSteps.mayBePaused(master)
-                : server.isHandingOver();
+        boolean paused = isMaster ? HandoverSteps.mayBePaused(master) : server.isHandingOver();
         if (!paused
-                && t.at.since(server.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
+                && t.at.since(server.helloMs()) > helloPeriodMs(t)
                 && t.at.since(server.helloAskedMs()) >= t.rules.ms(Timer.PING_PERIOD)) {
             t.act(new Effect.PublishHello(id, hello(t, master)));
             server = server.helloAsked(t.now());
@@ -171,7 +174,7 @@ final class Probing {
         }
         if (link.pubsub() == ConnectionState.OPEN
                 && t.at.since(link.pubsubSinceMs()) > t.rules.ms(Timer.MIN_LINK_RECONNECT_PERIOD)
-                && t.at.since(link.pubsubHeardMs()) > 3 * t.rules.ms(Timer.PUBLISH_PERIOD)) {
+                && t.at.since(link.pubsubHeardMs()) > 3 * helloPeriodMs(t)) {
             link = close(t, link, id, Channel.PUBSUB);
         }
         if (link.command() == ConnectionState.OPENING && t.at.since(link.commandSinceMs()) > CONNECT_TIMEOUT_MS) {
@@ -195,9 +198,11 @@ final class Probing {
         return close(t, close(t, link, id, Channel.COMMAND), id, Channel.PUBSUB);
     }
 
-    private static Link ping(StepContext t, Link link, LinkId id, long downAfterMs) {
-        long periodMs =
-                Math.min(t.rules.ms(Timer.PING_PERIOD), Math.max(Rules.TICK_MS, downAfterMs / PINGS_PER_DOWN_AFTER));
+    private static long pingPeriodMs(StepContext t, long downAfterMs) {
+        return Math.min(t.rules.ms(Timer.PING_PERIOD), Math.max(Rules.TICK_MS, downAfterMs / PINGS_PER_DOWN_AFTER));
+    }
+
+    private static Link ping(StepContext t, Link link, LinkId id, long periodMs) {
         if (!link.connected() || t.at.since(link.pongMs()) <= periodMs || t.at.since(link.pingMs()) <= periodMs / 2) {
             return link;
         }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param promotable the replicas that the controller would promote, best first
  * @param fault why the master counts as down even if it replies to PING, or null
  * @param fitnessKnown true if the master has sent a report, so that {@code fault} covers its disk
+ * @param resting true while heartbeats show that all hosts of a group of nodes are healthy and unused
  */
 public record QuorumView(
         boolean leading,
@@ -26,11 +27,12 @@ public record QuorumView(
         List<Address> listed,
         List<Address> promotable,
         @Nullable String fault,
-        boolean fitnessKnown) {
+        boolean fitnessKnown,
+        boolean resting) {
 
     /** The view of a sentinel that knows of a group but has no map yet. */
     public static final QuorumView NO_MAP =
-            new QuorumView(false, false, null, null, 0, List.of(), List.of(), null, false);
+            new QuorumView(false, false, null, null, 0, List.of(), List.of(), null, false, false);
 
     public QuorumView {
         listed = List.copyOf(listed);

@@ -92,7 +92,17 @@ public final class Sentinel {
             case Event.SaveWorks e -> Commands.saveWorks(t);
             case Event.PeerCredentialsChanged e -> Commands.peerCredentialsChanged(t);
         }
+        if (t.resting && !Resting.applies(t.state)) {
+            t.resting = false;
+            Resting.end(t);
+            tick(t);
+        }
         return t.decision();
+    }
+
+    /** Returns true while heartbeats show that all groups are healthy, and the probes run rarely. */
+    public static boolean isResting(State state) {
+        return Resting.applies(state);
     }
 
     /** Runs the periodic probes and timeouts, then schedules the next tick. */
@@ -106,7 +116,7 @@ public final class Sentinel {
                 t.put(FailureDetection.ask(t, act(t, FailureDetection.members(t, master)), false));
             }
         }
-        long usualMs = Rules.TICK_MS / 2 + t.at.random(Rules.TICK_MS / 2 + 1);
+        long usualMs = t.resting ? Resting.TICK_MS : Rules.TICK_MS / 2 + t.at.random(Rules.TICK_MS / 2 + 1);
         t.act(new Effect.ScheduleTick(Math.min(usualMs, FailureDetection.msUntilNextSdown(t))));
     }
 

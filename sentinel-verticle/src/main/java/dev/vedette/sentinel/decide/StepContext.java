@@ -16,6 +16,10 @@ final class StepContext {
     final Rules rules;
     final Moment at;
     State state;
+
+    /** Whether the step has begun during a rest; see {@link Resting}. */
+    boolean resting;
+
     private final List<Effect> effects = new ArrayList<>();
     private boolean unsaved;
 
@@ -23,6 +27,7 @@ final class StepContext {
         this.rules = rules;
         this.state = state;
         this.at = at;
+        resting = Resting.applies(state);
     }
 
     long now() {

@@ -25,7 +25,8 @@ final class Tilt {
         if (state.tickMs() == Moment.NEVER) {
             return;
         }
-        long gap = t.at.since(state.tickMs());
+        long sinceMs = t.at.since(state.tickMs());
+        long gap = t.resting && sinceMs > 0 ? Math.max(0, sinceMs - Resting.TICK_MS + Rules.TICK_MS) : sinceMs;
         if (gap >= 0 && gap <= Math.min(t.rules.ms(Timer.TILT_TRIGGER), Rules.TICK_MS + LATE_TICK_MS)) {
             return;
         }

@@ -9,9 +9,21 @@ final class ExpectedPause {
 
     private static final long MS_PER_WAITING_THREAD_AND_CORE = 1000;
 
-    private ExpectedPause() {}
+    /** The kernel updates the load average every five seconds. */
+    private static final long VALID_MS = 2000;
 
-    static long millis() {
+    private long millis;
+    private long validUntilMs = Long.MIN_VALUE;
+
+    long millis(long nowMs) {
+        if (nowMs >= validUntilMs) {
+            validUntilMs = nowMs + VALID_MS;
+            millis = estimate();
+        }
+        return millis;
+    }
+
+    private static long estimate() {
         Runtime jvm = Runtime.getRuntime();
         double loadPerCore =
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage() / jvm.availableProcessors();

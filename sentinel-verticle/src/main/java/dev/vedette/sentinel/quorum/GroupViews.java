@@ -206,7 +206,8 @@ final class GroupViews {
                 List.copyOf(listed),
                 promotable,
                 early != null ? early : fault,
-                report != null);
+                report != null,
+                mode.isResting());
     }
 
     /** Keeps the configured address while it reaches the map's master, even if that server announces another one. */

@@ -58,6 +58,7 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     private final EventLoop loop;
     private final RespTransport transport;
     private final ConsensusMember member;
+    private final ExpectedPause expectedPause = new ExpectedPause();
     private long discoveryDueMs = Long.MIN_VALUE;
     private long forgetDueMs = Long.MIN_VALUE;
 
@@ -215,7 +216,7 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
 
     @Override
     public long expectedPauseMs() {
-        return ExpectedPause.millis();
+        return expectedPause.millis(loop.nowMs());
     }
 
     @Override

@@ -116,14 +116,14 @@ public final class QuorumGroups {
         });
     }
 
-    /** Reacts to a step of the state machine. A controller at rest leaves a routine step to its next tick. */
+    /** Reacts to a step of the state machine. An idle controller leaves a routine step to its next tick. */
     public void stateChanged(boolean routine) {
         if (groups.isEmpty()) {
             return;
         }
         Map.copyOf(groups).forEach((name, group) -> {
             if (environment.state().get().masters().has(name)) {
-                if (!routine || !group.mode.controller.isAtRest()) {
+                if (!routine || !group.mode.controller.isIdle()) {
                     group.mode.controller.schedule();
                 }
             } else {

@@ -55,7 +55,7 @@ class QuorumFailoverTest {
     }
 
     private QuorumView map(boolean leading, Address master, long epoch, List<Address> listed, @Nullable String fault) {
-        return new QuorumView(leading, true, peer, master, epoch, listed, List.of(Q), fault, true);
+        return new QuorumView(leading, true, peer, master, epoch, listed, List.of(Q), fault, true, false);
     }
 
     private void masterFails(QuorumView view) {
@@ -142,7 +142,7 @@ class QuorumFailoverTest {
 
     @Test
     void withoutAnInSyncReplicaNothingIsPromoted() {
-        masterFails(new QuorumView(true, true, peer, M, 1, ALL, List.of(), "cannot commit writes", true));
+        masterFails(new QuorumView(true, true, peer, M, 1, ALL, List.of(), "cannot commit writes", true, false));
         assertEquals(1, reports("-failover-abort-no-good-slave"));
         assertEquals(List.of(), effects(Effect.Promote.class));
     }
@@ -199,5 +199,61 @@ class QuorumFailoverTest {
         view(null);
         feed(at -> new Event.MasterDownAsked(at, 1, M, 7, peer));
         assertEquals(peer, effects(Effect.AnswerMasterDown.class).getFirst().leader());
+    }
+
+    private QuorumView resting() {
+        return new QuorumView(true, true, peer, M, 1, ALL, List.of(Q), null, true, true);
+    }
+
+    /** Runs the ticks that the sentinel schedules, and replies to its probes. */
+    private void runScheduled(long ms, boolean masterReplies) {
+        for (long endMs = nowMs + ms; nowMs < endMs; ) {
+            int first = effects.size();
+            feed(Event.Tick::new);
+            for (Effect effect : List.copyOf(effects.subList(first, effects.size()))) {
+                if (effect instanceof Effect.SendPing(var link)
+                        && (masterReplies || !link.equals(master().linkTo(M)))) {
+                    feed(at -> new Event.Ponged(at, link, Event.Pong.PONG));
+                } else if (effect instanceof Effect.PublishHello hello) {
+                    feed(at -> new Event.HelloPublished(at, hello.link(), Cluster.GROUP, true));
+                }
+            }
+            nowMs += effects(Effect.ScheduleTick.class).getLast().afterMs();
+        }
+    }
+
+    @Test
+    void aRestingSentinelProbesRarelyAndKeepsItsConnections() {
+        view(resting());
+        runScheduled(20_000, true);
+        assertEquals(20, effects(Effect.ScheduleTick.class).size());
+        assertTrue(effects(Effect.SendPing.class).size() <= 20 + 4 * 5);
+        assertEquals(List.of(), effects(Effect.PublishHello.class));
+
+        view(map(true, M, 1, ALL, null));
+        assertEquals(5, effects(Effect.PublishHello.class).size());
+        assertTrue(effects(Effect.ScheduleTick.class).getLast().afterMs() <= Rules.TICK_MS);
+        assertEquals(List.of(), effects(Effect.Disconnect.class));
+        assertEquals(0, reports("+tilt"));
+    }
+
+    @Test
+    void aMasterThatHangsDuringARestIsDownAfterTheUsualTime() {
+        view(resting());
+        runScheduled(3000, true);
+        runScheduled(4900, false);
+        assertEquals(0, reports("+sdown"));
+        runScheduled(100, false);
+        assertEquals(1, reports("+sdown"));
+        assertFalse(Sentinel.isResting(state));
+    }
+
+    @Test
+    void aPauseDuringARestStillCausesTilt() {
+        view(resting());
+        runScheduled(3000, true);
+        nowMs += 2000;
+        feed(Event.Tick::new);
+        assertEquals(1, reports("+tilt"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.bus.remote.StatusPace;
 import dev.vedette.client.topology.ShardMap;
 import dev.vedette.health.view.DeploymentView;
 import dev.vedette.health.view.FailoverRecord;
@@ -158,6 +159,9 @@ public final class DeploymentState {
         node.silent = false;
         node.problem = "";
         node.info = InfoFields.parse(status.info());
+        long pauseMillis = Math.clamp(node.info.number(StatusPace.FIELD, 0), 0, StatusPace.PAUSE_MILLIS);
+        node.wokeUp |= node.isSentinel() && pauseMillis == 0 && node.pausedReportsUntilMillis > 0;
+        node.pausedReportsUntilMillis = pauseMillis == 0 ? 0 : nowMillis + pauseMillis;
         if (node.isSentinel()) {
             node.updateSentinelViews(nowMillis);
         } else {
@@ -192,6 +196,30 @@ public final class DeploymentState {
                 .filter(node -> node.busMillis > 0 && !node.isOnBus(nowMillis))
                 .map(node -> node.address)
                 .toList();
+    }
+
+    /** Returns whether all nodes are idle, and report rarely. */
+    public boolean areReportsPaused() {
+        return !nodes.isEmpty() && nodes.values().stream().allMatch(node -> node.pausedReportsUntilMillis > 0);
+    }
+
+    /**
+     * Ends the pauses that idle nodes have announced, if the console needs fresh reports or a sentinel has stopped resting.
+     *
+     * @return true if those nodes must now be asked for their status
+     */
+    public boolean endPauses(boolean needed) {
+        boolean paused = false;
+        boolean awake = needed;
+        for (TrackedNode node : nodes.values()) {
+            paused |= node.pausedReportsUntilMillis > 0;
+            awake |= node.wokeUp;
+            node.wokeUp = false;
+        }
+        if (paused && awake) {
+            nodes.values().forEach(node -> node.pausedReportsUntilMillis = 0);
+        }
+        return paused && awake;
     }
 
     /** Records that a node's host has refused a connection, which proves that the console can reach that host. */
@@ -335,7 +363,7 @@ public final class DeploymentState {
 
     /** A node is unreachable once its reports have timed out and, for a member, the fallback poll has failed too. */
     private boolean isSilent(TrackedNode node, long nowMillis) {
-        long unheardMillis = nowMillis - node.seenMillis;
+        long unheardMillis = nowMillis - node.currentMillis();
         boolean asked = node.busMillis == 0 || node.failedMillis > node.seenMillis;
         return unheardMillis > silentAfterMillis && (asked || unheardMillis > silentAfterMillis + ANSWER_MILLIS);
     }
@@ -353,6 +381,10 @@ public final class DeploymentState {
     /** Applies timeouts: marks nodes unreachable, removes stale nodes and completes idle failovers. */
     public void tick(long nowMillis) {
         for (TrackedNode node : nodes.values()) {
+            if (nowMillis < node.pausedReportsUntilMillis) {
+                node.busMillis = nowMillis;
+                reachability.recordContact(node.id, nowMillis);
+            }
             if (!node.silent && isSilent(node, nowMillis)) {
                 node.silent = true;
                 node.roles.lost(nowMillis);

@@ -26,8 +26,14 @@ final class TrackedNode {
     String kind;
     NodeView.Via via;
     long seenMillis;
-    /** Time of the latest report on the event bus; 0 if the node has never reported there. */
+    /** Time of the latest report on the event bus, or of the last tick within its pause; 0 if the node has never reported there. */
     long busMillis;
+
+    /** The end of the pause that the latest report has announced. Until then, the node counts as reporting on the event bus. */
+    long pausedReportsUntilMillis;
+
+    /** Whether this sentinel has just ended such a pause. */
+    boolean wokeUp;
 
     /** Time of the latest failed poll. */
     long failedMillis;
@@ -62,6 +68,10 @@ final class TrackedNode {
     /** Returns the time of the latest report, or of the latest failed poll if the node has never reported. */
     long lastSignMillis() {
         return seenMillis > 0 ? seenMillis : failedMillis;
+    }
+
+    long currentMillis() {
+        return Math.max(seenMillis, busMillis);
     }
 
     String recentRefusal(long nowMillis) {

@@ -36,7 +36,10 @@ public final class ControlAgent {
     private static final long PAUSE_MS = 250;
 
     /** The period while nothing waits for a replica, and the report has been healthy and unchanged for a while. */
-    private static final long REST_TICK_MS = PAUSE_MS;
+    private static final long STEADY_TICK_MS = PAUSE_MS;
+
+    /** The period instead while the polls are so long that the group must be resting. The next write or short poll ends it. */
+    private static final long REST_TICK_MS = 2000;
 
     private final Platform platform;
     private final Store store;
@@ -52,6 +55,8 @@ public final class ControlAgent {
     private boolean hostLearned;
     private long registeredVersion;
     private boolean ticking;
+    private boolean resting;
+    private Runnable cancelTick = () -> {};
 
     /** Reads the state file, if there is one. The exception's message is a complete log line. */
     public ControlAgent(Platform process, Store store) throws IOException {
@@ -266,6 +271,7 @@ public final class ControlAgent {
 
     /** Returns the report as soon as its sequence differs from this one, or at the timeout. */
     public Future<NodeReport> poll(long sequence, long timeoutMs) {
+        setResting(!store.isSharded() && timeoutMs > 2 * REST_TICK_MS);
         keepTicking();
         return reporter.poll(sequence, timeoutMs);
     }
@@ -372,7 +378,7 @@ public final class ControlAgent {
             boolean relaxed = store.isSharded()
                     && !driver.hasWriteQuorum()
                     && !store.wantedQuorum().enabled();
-            platform.after(relaxed ? TICK_MS : quorumTickMs(), () -> {
+            cancelTick = platform.clock().after(relaxed ? TICK_MS : quorumTickMs(), () -> {
                 ticking = false;
                 refresh();
             });
@@ -380,11 +386,23 @@ public final class ControlAgent {
     }
 
     private long quorumTickMs() {
-        boolean atRest = reporter.isSteady() && (!store.replies().areHeld() || isCommitted());
+        if (!reporter.isSteady() || (store.replies().areHeld() && !isCommitted())) {
+            return QUORUM_TICK_MS;
+        }
         // The first tick after a write must come before its replicas time out.
-        return atRest
-                ? Math.clamp(store.replicaLimits().timeoutMs() / 2, QUORUM_TICK_MS, REST_TICK_MS)
-                : QUORUM_TICK_MS;
+        return resting && reporter.isPolled()
+                ? REST_TICK_MS
+                : Math.clamp(store.replicaLimits().timeoutMs() / 2, QUORUM_TICK_MS, STEADY_TICK_MS);
+    }
+
+    private void setResting(boolean now) {
+        boolean ended = resting && !now;
+        resting = now;
+        if (ended) {
+            cancelTick.run();
+            ticking = false;
+            keepTicking();
+        }
     }
 
     /** Returns the time on which {@link Store.Replies} deadlines are based. */
@@ -394,6 +412,7 @@ public final class ControlAgent {
 
     /** Call when a master has closed its {@linkplain ReplyRounds rounds}. */
     public void streamAdvanced() {
+        setResting(false);
         driver.step(new QuorumEvent.Tick());
     }
 

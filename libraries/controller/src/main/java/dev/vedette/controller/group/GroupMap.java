@@ -26,6 +26,9 @@ public interface GroupMap {
          */
         Group provisional(@Nullable ClusterMap map, Map<String, String> sentinels);
 
+        /** Returns whether clients have used the node's server within about a second. */
+        boolean isInUse();
+
         /** Called at first, and after each change. */
         void changed(GroupView view);
     }

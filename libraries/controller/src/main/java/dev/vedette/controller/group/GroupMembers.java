@@ -42,6 +42,10 @@ final class GroupMembers implements GroupMap {
         return node == null ? null : node.status();
     }
 
+    boolean isInUse() {
+        return node != null && node.isInUse();
+    }
+
     /** Returns the ID of the node's group, or an empty string. */
     String groupId() {
         return node == null ? "" : node.status().groupId();

@@ -57,6 +57,7 @@ public final class GroupMode implements Mode {
     private final Log log;
     private final GroupPeers peers;
     private final RaftLeadership leadership;
+    private final Rest rest;
     private final GroupMembers members = new GroupMembers(this);
 
     /** The steps that are in progress or waiting for their retry. */
@@ -91,9 +92,10 @@ public final class GroupMode implements Mode {
         controller = new Controller(process, log, transport, this);
         platform = controller.platform;
         commands = new GroupCommands(this, controller);
-        hosts = new LostHosts(this, transport);
+        peers = new GroupPeers(platform, transport, name, wallMs, this::statusReceived, controller::schedule);
+        hosts = new LostHosts(this, transport, peers);
         leadership = new RaftLeadership(this);
-        peers = new GroupPeers(platform, transport, name, wallMs, this::statusReceived);
+        rest = new Rest(this);
         file = new FileSaver(platform, path::toString, () -> {
             GroupFile contents = new GroupFile(address, maps);
             return () -> contents.write(platform.disk(), path);
@@ -202,8 +204,13 @@ public final class GroupMode implements Mode {
     }
 
     @Override
-    public boolean isAtRest() {
+    public boolean isIdle() {
         return steps.isEmpty() && !masterInDoubt && hosts.lostTerm() == 0;
+    }
+
+    @Override
+    public boolean isResting() {
+        return rest.isResting();
     }
 
     @Override
@@ -248,6 +255,7 @@ public final class GroupMode implements Mode {
         }
         save();
         hosts.update(address);
+        rest.update(view, members.isInUse());
         if (inherited != null && isActive()) {
             PeerStatus self = self(view);
             peers.publish(self, view.sentinels(), log.status().voters());
@@ -388,6 +396,7 @@ public final class GroupMode implements Mode {
                 view.currentEpoch(),
                 view.downEpoch(),
                 hosts.lostTerm(),
+                rest.isCalm(),
                 identity.featureLevel(),
                 monitor.zone(),
                 members.status());

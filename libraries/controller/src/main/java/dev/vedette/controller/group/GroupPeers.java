@@ -21,6 +21,9 @@ public final class GroupPeers {
     /** Both sides send at this period, and a reply carries a status too. */
     private static final long PERIOD_MS = 1000;
 
+    /** The period while heartbeats confirm a peer's status. It only tests the event bus. */
+    private static final long CONFIRMED_PERIOD_MS = 10_000;
+
     private static final long FRESH_MS = 3000;
 
     /** The period for a sentinel that does not know the command, and may be upgraded. */
@@ -29,19 +32,35 @@ public final class GroupPeers {
     /** A status with its position in the sender's order, because the two carriers can reorder messages. */
     public record Message(long sequence, PeerStatus status) {}
 
-    private record Received(Message message, long atMs) {}
+    /** Names a status without its contents. */
+    record Version(String runId, long sequence) {}
+
+    /** @param confirmed true if a heartbeat has shown at that time that the status is still current */
+    private record Received(Message message, long atMs, boolean confirmed) {}
 
     private final Platform platform;
     private final Transport transport;
     private final Transport.Topic<Message, Message> topic;
     private final Consumer<PeerStatus> listener;
+    private final Runnable changed;
     private final Map<String, Received> byRunId = new HashMap<>();
     private final Map<String, Long> dueMsByAddress = new HashMap<>();
     private final Set<String> foreign = new HashSet<>();
     private @Nullable Message own;
     private long sequence;
 
-    GroupPeers(Platform platform, Transport transport, String name, long firstSequence, Consumer<PeerStatus> listener) {
+    /**
+     * @param listener receives each status that arrives
+     * @param changed runs if that status is new
+     */
+    GroupPeers(
+            Platform platform,
+            Transport transport,
+            String name,
+            long firstSequence,
+            Consumer<PeerStatus> listener,
+            Runnable changed) {
+        this.changed = changed;
         this.platform = platform;
         this.transport = transport;
         this.listener = listener;
@@ -66,6 +85,22 @@ public final class GroupPeers {
                 .toList();
     }
 
+    @Nullable
+    Version ownVersion() {
+        return own == null ? null : new Version(own.status.runId(), own.sequence);
+    }
+
+    /** Renews a peer's status if it has this version. Any other version is fetched when it is due. */
+    void confirm(@Nullable Version version) {
+        Received last = version == null ? null : byRunId.get(version.runId);
+        if (version != null && last != null && last.message.sequence == version.sequence) {
+            byRunId.put(version.runId, new Received(last.message, platform.nowMs(), true));
+            if (last.message.status.downEpoch() != 0) {
+                listener.accept(last.message.status); // an opinion expires unless it is repeated
+            }
+        }
+    }
+
     /** Sends this sentinel's status to each peer that is due, and to all of them if it has changed. */
     void publish(PeerStatus status, List<String> sentinels, List<Voter> voters) {
         Set<String> targets = new LinkedHashSet<>(sentinels);
@@ -78,10 +113,19 @@ public final class GroupPeers {
             dueMsByAddress.clear();
         }
         for (String address : targets) {
-            if (platform.nowMs() >= dueMsByAddress.getOrDefault(address, 0L)) {
+            Long dueMs = dueMsByAddress.get(address);
+            if (dueMs == null
+                    || platform.nowMs() >= dueMs + (isConfirmed(address) ? CONFIRMED_PERIOD_MS - PERIOD_MS : 0)) {
                 send(address, own);
             }
         }
+    }
+
+    private boolean isConfirmed(String address) {
+        return byRunId.values().stream()
+                .anyMatch(received -> received.confirmed
+                        && platform.nowMs() - received.atMs < Heartbeats.REST_PERIOD_MS + Heartbeats.MIN_DELAY_MS
+                        && received.message.status.address().equals(address));
     }
 
     private void send(String address, Message message) {
@@ -117,7 +161,10 @@ public final class GroupPeers {
         }
         // A sentinel that was replaced at its address is gone.
         byRunId.values().removeIf(other -> other.message.status.address().equals(status.address()));
-        byRunId.put(status.runId(), new Received(message, platform.nowMs()));
+        byRunId.put(status.runId(), new Received(message, platform.nowMs(), false));
         listener.accept(status);
+        if (last == null || last.message.sequence != message.sequence) {
+            changed.run();
+        }
     }
 }

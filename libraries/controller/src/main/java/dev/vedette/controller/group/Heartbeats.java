@@ -18,12 +18,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The permitted delay adapts to the delays that were measured. It is longer for a host whose kernel still accepts connections, because
  * its JVM may only be paused.
+ *
+ * <p>The request and the reply each name their sender's {@link PeerStatus}, so an unchanged status needs no messages of its own.
  */
 final class Heartbeats {
+    record Request(boolean resting, GroupPeers.@Nullable Version status) {}
+
     /** @param expectedPauseMs see {@link Monitor#expectedPauseMs} */
-    record Beat(long expectedPauseMs) {}
+    record Beat(long expectedPauseMs, GroupPeers.@Nullable Version status) {}
 
     static final long PERIOD_MS = 250;
+    static final long REST_PERIOD_MS = 1000;
     static final long MIN_DELAY_MS = 300;
 
     /** A host is judged only after this many heartbeats, which measure its round trip and its load. */
@@ -47,26 +52,46 @@ final class Heartbeats {
     private final Platform platform;
     private final Transport transport;
     private final Runnable changed;
-    private final Topic<Empty, Beat> heartbeat;
+    private final LongSupplier ownPauseMs;
+    private final GroupPeers peers;
+    private final Topic<Request, Beat> heartbeat;
     private final Topic<Empty, Beat> probe;
     private final Map<String, Host> hosts = new HashMap<>();
+    private boolean resting;
 
     /** @param changed runs when a host is lost, has exited or has returned */
-    Heartbeats(Platform platform, Transport transport, String name, LongSupplier expectedPauseMs, Runnable changed) {
+    Heartbeats(
+            Platform platform,
+            Transport transport,
+            String name,
+            LongSupplier ownPauseMs,
+            GroupPeers peers,
+            Runnable changed) {
         this.platform = platform;
         this.transport = transport;
         this.changed = changed;
-        heartbeat = new Topic<>("heartbeat:" + name, Empty.class, Beat.class, true);
+        this.ownPauseMs = ownPauseMs;
+        this.peers = peers;
+        heartbeat = new Topic<>("heartbeat:" + name, Request.class, Beat.class, true);
         probe = new Topic<>("probe:" + name, Empty.class, Beat.class);
-        transport.serve(probe, (_, _) -> Future.succeededFuture(new Beat(expectedPauseMs.getAsLong())));
-        transport.serve(
-                heartbeat,
-                (_, _) -> Future.future(reply ->
-                        platform.after(PERIOD_MS, () -> reply.complete(new Beat(expectedPauseMs.getAsLong())))));
+        transport.serve(probe, (_, _) -> Future.succeededFuture(beat()));
+        transport.serve(heartbeat, (request, _) -> {
+            peers.confirm(request.status());
+            return Future.future(reply -> platform.after(periodMs(request.resting), () -> reply.complete(beat())));
+        });
     }
 
-    /** Watches exactly the voters at these addresses. */
-    void watch(Set<String> addresses) {
+    private static long periodMs(boolean resting) {
+        return resting ? REST_PERIOD_MS : PERIOD_MS;
+    }
+
+    private Beat beat() {
+        return new Beat(ownPauseMs.getAsLong(), peers.ownVersion());
+    }
+
+    /** Watches exactly the voters at these addresses. A change of the period applies from the next heartbeat. */
+    void watch(Set<String> addresses, boolean groupRests) {
+        resting = groupRests;
         for (Host host : List.copyOf(hosts.values())) {
             if (!addresses.contains(host.address)) {
                 hosts.remove(host.address);
@@ -80,10 +105,15 @@ final class Heartbeats {
         }
     }
 
+    /** Returns true if every watched host has sent enough heartbeats for a verdict, and none is lost. */
+    boolean areAllMeasured() {
+        return hosts.values().stream().allMatch(host -> host.beats >= FIRST_BEATS && !host.lost && !host.exited);
+    }
+
     /** Returns for how long a lost host had been unresponsive when it was declared lost, or 0 if it is not lost. */
     long lostAfterMs(@Nullable String address) {
         Host host = hosts.get(address);
-        return host != null && host.lost ? PERIOD_MS + host.delayMs : 0;
+        return host != null && host.lost ? periodMs(host.slow) + host.delayMs : 0;
     }
 
     /** Returns true if the voter has sent heartbeats, and its port now refuses connections. */
@@ -100,6 +130,9 @@ final class Heartbeats {
 
         /** How late the next heartbeat is. */
         long delayMs;
+
+        /** Whether the awaited heartbeat has the period of a rest. */
+        boolean slow;
 
         private long beats;
         private long receivedMs;
@@ -124,30 +157,35 @@ final class Heartbeats {
             if (!isWatched()) {
                 return;
             }
-            transport.request(address, heartbeat, new Empty()).onComplete(result -> {
-                if (result.succeeded()) {
-                    linked = true;
-                    retryMs = FIRST_RETRY_MS;
-                    received(result.result());
-                    request();
-                    return;
-                }
-                if (linked && result.cause() instanceof Transport.PortClosed) {
-                    linked = false;
-                    exited = true;
-                    changed.run();
-                }
-                platform.after(retryMs, this::request);
-                retryMs = Math.min(2 * retryMs, RETRY_MS);
-            });
+            transport
+                    .request(address, heartbeat, new Request(slow, peers.ownVersion()))
+                    .onComplete(result -> {
+                        if (result.succeeded()) {
+                            linked = true;
+                            retryMs = FIRST_RETRY_MS;
+                            received(result.result(), resting);
+                            request();
+                            return;
+                        }
+                        if (linked && result.cause() instanceof Transport.PortClosed) {
+                            linked = false;
+                            exited = true;
+                            changed.run();
+                        }
+                        platform.after(retryMs, this::request);
+                        retryMs = Math.min(2 * retryMs, RETRY_MS);
+                    });
         }
 
-        private void received(Beat beat) {
+        private void received(Beat beat, boolean nextIsSlow) {
             if (!isWatched()) {
                 return;
             }
+            peers.confirm(beat.status());
             // An outage is not a usual delay, so each delay counts only up to the permitted one.
-            long measuredMs = beats++ == 0 ? 0 : Math.min(platform.nowMs() - receivedMs - PERIOD_MS, permittedMs());
+            long measuredMs =
+                    beats++ == 0 ? 0 : Math.min(platform.nowMs() - receivedMs - periodMs(slow), permittedMs());
+            slow = nextIsSlow;
             longestDelayMs = Math.max(longestDelayMs * DECAY_PER_BEAT, (double) measuredMs);
             receivedMs = platform.nowMs();
             expectedPauseMs = beat.expectedPauseMs();
@@ -155,7 +193,7 @@ final class Heartbeats {
             kernelReplies = false;
             cancelStep.run();
             if (beats >= FIRST_BEATS) {
-                cancelStep = platform.clock().after(PERIOD_MS + STEP_MS, this::step);
+                cancelStep = platform.clock().after(periodMs(slow) + STEP_MS, this::step);
             }
             if (lost || exited) {
                 lost = false;
@@ -171,7 +209,7 @@ final class Heartbeats {
         private void step() {
             delayMs += STEP_MS;
             if (delayMs == PROBE_AFTER_MS) {
-                transport.request(address, probe, new Empty()).onSuccess(this::received);
+                transport.request(address, probe, new Empty()).onSuccess(beat -> received(beat, slow));
                 if (expectedPauseMs > permittedMs()) {
                     transport.probePort(address).onSuccess(_ -> kernelReplies = delayMs > 0);
                 }

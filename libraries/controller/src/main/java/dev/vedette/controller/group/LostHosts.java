@@ -27,11 +27,11 @@ public final class LostHosts {
     private boolean active;
     private @Nullable String masterHost;
 
-    LostHosts(GroupMode mode, Transport transport) {
+    LostHosts(GroupMode mode, Transport transport, GroupPeers peers) {
         this.mode = mode;
         controller = mode.controller;
         heartbeats = new Heartbeats(
-                controller.platform, transport, mode.name, mode.monitor::expectedPauseMs, controller::schedule);
+                controller.platform, transport, mode.name, mode.monitor::expectedPauseMs, peers, controller::schedule);
     }
 
     /** Gives verdicts from now on, while {@code down-after-milliseconds} is the default. */
@@ -56,7 +56,12 @@ public final class LostHosts {
                     .ifPresent(watched::add);
             watched.remove(ownAddress);
         }
-        heartbeats.watch(watched);
+        heartbeats.watch(watched, mode.isResting());
+    }
+
+    /** Returns true if the hosts are watched, and each is known well enough for a verdict. */
+    boolean areWatched() {
+        return active && heartbeats.areAllMeasured();
     }
 
     /** Returns the address of the voter on the master's host, or null outside a group of nodes. */

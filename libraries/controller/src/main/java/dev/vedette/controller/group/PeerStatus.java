@@ -4,7 +4,7 @@ import dev.vedette.topology.Founding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sentinel's state for one master, which it sends to the other sentinels once a second and after each change.
+ * A sentinel's state for one master, which it sends to the other sentinels after each change.
  *
  * @param runId its run ID, which is also its name on the event bus
  * @param address the address that it announces
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param currentEpoch its Sentinel epoch
  * @param downEpoch the epoch in the map whose master it considers down, or 0
  * @param lostTerm the Raft term whose leader it considers lost, or 0
+ * @param calm true if it agrees to let the group {@linkplain Rest rest}
  * @param featureLevel the highest feature level that it supports
  * @param zone its {@code availability-zone}, or empty
  * @param member null unless the sentinel is part of a node
@@ -33,6 +34,7 @@ public record PeerStatus(
         long currentEpoch,
         long downEpoch,
         long lostTerm,
+        boolean calm,
         int featureLevel,
         String zone,
         @Nullable MemberStatus member) {

@@ -32,6 +32,9 @@ public final class GroupFollower implements GroupMap.Subscriber {
         /** Receives the master's {@code host:port} after each change of the view. */
         void masterChanged(String master);
 
+        /** See {@link GroupMap.Subscriber#isInUse}. */
+        boolean isInUse();
+
         /** Brings every part in line with the group. Idempotent. Completes on the voter's event loop. */
         Future<Void> apply(Group group);
     }
@@ -107,6 +110,11 @@ public final class GroupFollower implements GroupMap.Subscriber {
     @Override
     public MemberStatus status() {
         return new MemberStatus(group.id(), node.member(), node.secretIds(), triedRevision, problem);
+    }
+
+    @Override
+    public boolean isInUse() {
+        return parts.isInUse();
     }
 
     @Override

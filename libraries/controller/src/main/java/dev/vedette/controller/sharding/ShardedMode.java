@@ -206,7 +206,7 @@ public final class ShardedMode implements Mode {
     }
 
     @Override
-    public boolean isAtRest() {
+    public boolean isIdle() {
         return detector.suspects().isEmpty() && !admission.isFounding() && Objects.equals(delivered, map());
     }
 

@@ -41,7 +41,7 @@ public final class Controller {
     private Runnable cancelTick = () -> {};
     private boolean scheduled;
     private boolean closed;
-    private boolean atRest;
+    private boolean idle;
 
     private record ShardAge(long version, long sinceMs) {}
 
@@ -72,27 +72,29 @@ public final class Controller {
             return;
         }
         cancelTick.run();
-        atRest = false;
+        boolean nothingToDo = false;
         try {
-            compare();
+            nothingToDo = compare();
         } finally {
-            long tickMs = nodes.isEmpty() ? IDLE_TICK_MS : atRest ? Math.min(IDLE_TICK_MS, mode.pollMs()) : TICK_MS;
+            idle = nothingToDo;
+            long tickMs = nodes.isEmpty() ? IDLE_TICK_MS : idle ? Math.min(IDLE_TICK_MS, mode.pollMs()) : TICK_MS;
             cancelTick = platform.clock().after(tickMs, this::update);
         }
     }
 
     /** Returns whether the last update found a healthy deployment, and nothing to do. */
-    public boolean isAtRest() {
-        return atRest;
+    public boolean isIdle() {
+        return idle;
     }
 
-    private void compare() {
+    /** Returns true if the deployment is healthy, and there is nothing to do. */
+    private boolean compare() {
         nodes.watch(mode.discover());
-        disk.check();
+        disk.check(mode.isResting());
         events.statusSeen(log.status());
         ClusterMap map = mode.map();
         if (map == null) {
-            return;
+            return false;
         }
         if (events.mapSeen(map, isLeading())) {
             ages.keySet().retainAll(map.shards().keySet());
@@ -105,12 +107,10 @@ public final class Controller {
                 ages.remove(rules.shard().id());
             }
         }
-        if (hasMajority()) {
-            decide(map, reports, shards);
-        }
+        return hasMajority() && decide(map, reports, shards);
     }
 
-    private void decide(ClusterMap map, List<NodeReport> reports, List<PromotionRules> shards) {
+    private boolean decide(ClusterMap map, List<NodeReport> reports, List<PromotionRules> shards) {
         List<MapChange> wanted = new ArrayList<>();
         if (isLeading()) {
             shards.forEach(shard -> repair(shard).ifPresent(wanted::add));
@@ -123,10 +123,10 @@ public final class Controller {
             }
         }
         relay.due(wanted, map, isLeading(), platform.nowMs()).forEach(log::propose);
-        atRest = wanted.isEmpty()
+        return wanted.isEmpty()
                 && shards.stream().allMatch(PromotionRules::isLed)
                 && nodes.areHealthy()
-                && mode.isAtRest();
+                && mode.isIdle();
     }
 
     /** Returns the change that gives a shard without a master a copy that can be promoted. */

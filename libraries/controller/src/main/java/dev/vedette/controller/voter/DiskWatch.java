@@ -26,6 +26,7 @@ final class DiskWatch {
     record Latency(long millis) {}
 
     private static final long PERIOD_MS = 1000;
+    private static final long REST_PERIOD_MS = 30_000;
     private static final long STALL_MS = 3000;
     private static final long HUNG_MS = 20_000;
 
@@ -57,7 +58,8 @@ final class DiskWatch {
         return probe;
     }
 
-    void check() {
+    /** @param resting true while no commit waits for the disk */
+    void check(boolean resting) {
         long elapsedMs = platform.nowMs() - probedMs;
         boolean stalled = isStalled();
         if (stalled != suspended) {
@@ -66,7 +68,9 @@ final class DiskWatch {
                     + " ms. This voter neither leads nor votes until its disk responds";
             log.suspend(stalled ? reason : null);
         }
-        if (probe.isComplete() && elapsedMs >= PERIOD_MS && log.status().role() != VoterStatus.Role.SPARE) {
+        if (probe.isComplete()
+                && elapsedMs >= (resting ? REST_PERIOD_MS : PERIOD_MS)
+                && log.status().role() != VoterStatus.Role.SPARE) {
             Promise<Void> written = Promise.promise();
             probe = written.future();
             probedMs += elapsedMs;

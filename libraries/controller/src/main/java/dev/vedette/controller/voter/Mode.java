@@ -33,7 +33,12 @@ public interface Mode {
     long pollMs();
 
     /** Returns whether this mode waits for no deadline, provided that every node is responsive and healthy. */
-    boolean isAtRest();
+    boolean isIdle();
+
+    /** Returns whether all voters and servers have been idle for a while, and heartbeats stand in for their periodic checks. */
+    default boolean isResting() {
+        return false;
+    }
 
     /** Returns the changes that follow from failures. Called on every voter that has a leader. */
     List<MapChange> verdicts(ClusterMap map, List<PromotionRules> shards);

@@ -27,6 +27,9 @@ public final class NodeLinks {
     /** How late a reply may be before the node's last report is no longer used. */
     private static final long LATE_MS = 1000;
 
+    /** A node reports each change at once, so during a rest it holds a poll this many times as long. */
+    private static final long REST_POLL_FACTOR = 8;
+
     private static final long FOLLOWER_PAUSE_MS = 250;
     private static final int KEPT_MAPS = 64;
 
@@ -54,6 +57,7 @@ public final class NodeLinks {
         }
         for (Link link : List.copyOf(links.values())) {
             if (addresses.contains(link.address)) {
+                link.endRest();
                 link.deliver();
             } else {
                 links.remove(link.address);
@@ -136,6 +140,14 @@ public final class NodeLinks {
         private @Nullable String refusal;
         private long repliedMs;
         private long reconnectMs = RECONNECT_MS;
+
+        /** How long the node may hold the poll in progress. */
+        private long holdMs;
+
+        /** Counts the polls. Only the newest is continued. */
+        private long polls;
+
+        private boolean inRestingPoll;
         private boolean hasReplied;
         private boolean putting;
         private boolean closed;
@@ -147,7 +159,9 @@ public final class NodeLinks {
 
         /** Returns the newest report, or null if the last poll failed or is overdue. */
         public @Nullable NodeReport report() {
-            return platform.nowMs() - repliedMs > mode.pollMs() + Math.min(LATE_MS, 2 * mode.pollMs()) ? null : last;
+            return platform.nowMs() - repliedMs > Math.max(holdMs, mode.pollMs()) + Math.min(LATE_MS, 2 * mode.pollMs())
+                    ? null
+                    : last;
         }
 
         public long repliedMs() {
@@ -183,7 +197,27 @@ public final class NodeLinks {
                 return;
             }
             long sequence = last == null ? -1 : last.sequence();
-            channel.poll(sequence, mode.pollMs(), controller.hasMajority()).onComplete(result -> {
+            holdMs = mode.pollMs() * (mode.isResting() ? REST_POLL_FACTOR : 1);
+            poll(sequence);
+        }
+
+        /** Replaces a long poll by one that returns at once. The last report stays in use until that is overdue. */
+        private void endRest() {
+            if (inRestingPoll && !mode.isResting()) {
+                holdMs = 0;
+                repliedMs = Math.max(repliedMs, platform.nowMs() - mode.pollMs());
+                poll(-1);
+            }
+        }
+
+        private void poll(long sequence) {
+            long number = ++polls;
+            inRestingPoll = mode.isResting();
+            channel.poll(sequence, holdMs, controller.hasMajority()).onComplete(result -> {
+                if (number != polls) {
+                    return;
+                }
+                inRestingPoll = false;
                 if (result.succeeded()) {
                     refusal = pollFailure == null ? refusal : null;
                     received(result.result());

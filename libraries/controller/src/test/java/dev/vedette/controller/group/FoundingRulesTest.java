@@ -73,7 +73,21 @@ class FoundingRulesTest {
 
         PeerStatus status() {
             return new PeerStatus(
-                    name, name + ":1", name, votesIn, "", maps.accepted(), false, master.at, 0, 0, 0, 0, "", null);
+                    name,
+                    name + ":1",
+                    name,
+                    votesIn,
+                    "",
+                    maps.accepted(),
+                    false,
+                    master.at,
+                    0,
+                    0,
+                    0,
+                    false,
+                    0,
+                    "",
+                    null);
         }
     }
 

@@ -118,6 +118,20 @@ public final class Groups {
 
     public static PeerStatus sentinel(String name, String votesIn, String follows) {
         return new PeerStatus(
-                name, name + ":26379", "voter-" + name, votesIn, follows, null, false, "m", 0, 0, 0, 0, "", null);
+                name,
+                name + ":26379",
+                "voter-" + name,
+                votesIn,
+                follows,
+                null,
+                false,
+                "m",
+                0,
+                0,
+                0,
+                false,
+                0,
+                "",
+                null);
     }
 }

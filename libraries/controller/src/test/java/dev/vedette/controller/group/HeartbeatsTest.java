@@ -24,12 +24,10 @@ class HeartbeatsTest implements Clock, Transport {
     private static final String HOST = "host:26379";
 
     private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
+    private final Platform platform =
+            new Platform(this, new LocalDisk(Runnable::run, Runnable::run), new Random(0), (_, _) -> {});
     private final Heartbeats heartbeats = new Heartbeats(
-            new Platform(this, new LocalDisk(Runnable::run, Runnable::run), new Random(0), (_, _) -> {}),
-            this,
-            "m",
-            () -> 0,
-            this::changed);
+            platform, this, "m", () -> 0, new GroupPeers(platform, this, "m", 0, _ -> {}, () -> {}), this::changed);
     private long nowMs;
     private LongSupplier roundTripMs = () -> 1;
 
@@ -76,7 +74,7 @@ class HeartbeatsTest implements Clock, Transport {
         if (topic.direct() && directLinkRefused) {
             reply.fail(new PortClosed("Connection refused"));
         } else if (!(topic.direct() && directLinkDropped)) {
-            R beat = topic.reply().cast(new Heartbeats.Beat(expectedPauseMs));
+            R beat = topic.reply().cast(new Heartbeats.Beat(expectedPauseMs, null));
             var _ = after((topic.direct() ? Heartbeats.PERIOD_MS : 0) + roundTripMs.getAsLong(), () -> {
                 var _ = after(Math.max(0, pausedUntilMs - nowMs), () -> reply.complete(beat));
             });
@@ -98,7 +96,7 @@ class HeartbeatsTest implements Clock, Transport {
     }
 
     private void watch() {
-        heartbeats.watch(Set.of(HOST));
+        heartbeats.watch(Set.of(HOST), false);
         run(10_000);
     }
 
@@ -119,7 +117,7 @@ class HeartbeatsTest implements Clock, Transport {
 
     @Test
     void aHostIsNotJudgedBeforeItsDelaysAreKnown() {
-        heartbeats.watch(Set.of(HOST));
+        heartbeats.watch(Set.of(HOST), false);
         run(Heartbeats.PERIOD_MS * (Heartbeats.FIRST_BEATS - 1));
         assertFalse(isLostByPause(4000));
     }

@@ -23,6 +23,19 @@ class HostLossTest {
         world.run(10_000);
     }
 
+    private void rest(long seed) {
+        found(seed);
+        group.clientsResumeMs = Long.MAX_VALUE;
+        world.run(NodeSimulation.TO_REST_MS);
+        assertEquals(3, restingNodes());
+    }
+
+    private long restingNodes() {
+        return group.all.stream()
+                .filter(node -> node.sentinel.isUp() && node.sentinel.process.log.resting)
+                .count();
+    }
+
     private SimulatedNode master() {
         String address = world.ledger
                 .map
@@ -102,5 +115,51 @@ class HostLossTest {
         world.run(5000);
         assertEquals(List.of(leader), leaders());
         assertEquals(term, leader.sentinel.process.log.status().term());
+    }
+
+    /** In ten seconds, these are forty heartbeats, nine polls and six statuses. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aRestingGroupSendsLittleMoreThanItsHeartbeats(long seed) {
+        rest(seed);
+        long before = world.requests;
+        world.run(60_000);
+        assertTrue(world.requests - before <= 6 * 60, world.requests - before + " requests in a minute");
+        assertEquals(3, restingNodes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aClientWakesAllNodes(long seed) {
+        rest(seed);
+        group.clientsResumeMs = 0;
+        assertWithin(650, "the end of the rest", () -> restingNodes() == 0);
+        world.run(1100);
+        long before = epoch();
+        group.isolate(List.of(master()));
+        assertWithin(620, "a promotion", () -> epoch() > before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aRestingGroupLosesItsMastersHostAfterOneSlowHeartbeat(long seed) {
+        rest(seed);
+        long before = epoch();
+        group.isolate(List.of(master()));
+        assertWithin(1450, "a promotion", () -> epoch() > before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void theLossOfAnyHostEndsTheRestUntilItReturns(long seed) {
+        for (int i = 0; i < 3; i++) {
+            rest(seed);
+            group.isolate(List.of(group.all.get(i)));
+            assertWithin(4000, "the end of the rest", () -> restingNodes() == 0);
+            world.run(20_000);
+            assertEquals(0, restingNodes());
+            group.heal();
+            assertWithin(60_000, "another rest", () -> restingNodes() == 3);
+        }
     }
 }

@@ -34,6 +34,9 @@ import org.jspecify.annotations.NullUnmarked;
 public final class NodeSimulation {
     private static final String COUNTER = "counter";
 
+    /** A healthy group rests after this long without clients. */
+    static final long TO_REST_MS = 18_000;
+
     final World world;
     final Setup setup = new Setup(false, 3, true, false, FeatureLevel.LATEST);
     final List<SimulatedNode> all = new ArrayList<>();
@@ -43,6 +46,9 @@ public final class NodeSimulation {
     private final Set<String> appliedChanges = new HashSet<>();
     private final Set<String> refusedChanges = new HashSet<>();
     private String groupId;
+
+    /** The clients pause until then, so that faults also strike a group that rests. */
+    long clientsResumeMs;
 
     NodeSimulation(World world) {
         this.world = world;
@@ -104,10 +110,14 @@ public final class NodeSimulation {
         return nodes.stream().map(node -> node.sentinel.host).sorted().toList();
     }
 
+    boolean hasClients() {
+        return world.nowMs >= clientsResumeMs;
+    }
+
     private void runClients() {
         world.after(world.random.nextInt(20, 300), this::runClients);
         for (SimulatedNode node : all) {
-            if (node.server != null && node.server.isRunning()) {
+            if (node.server != null && node.server.isRunning() && hasClients()) {
                 node.server.store().serve(0, world.chance(70));
             }
             ClusterMap map = node.monitor == null ? null : node.sentinel.process.group.map();
@@ -149,6 +159,10 @@ public final class NodeSimulation {
     // ------------------------------------------------------------------ faults
 
     private void disturb() {
+        if (world.chance(10)) {
+            clientsResumeMs = world.nowMs + TO_REST_MS + world.random.nextInt(4000);
+            world.run(TO_REST_MS);
+        }
         for (int step = world.random.nextInt(3, 10); step > 0; step--) {
             SimulatedNode node = world.any(members);
             switch (world.random.nextInt(8)) {

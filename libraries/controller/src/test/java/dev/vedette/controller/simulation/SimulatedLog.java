@@ -32,6 +32,7 @@ final class SimulatedLog implements Log {
     private ClusterMap map;
     private VoterStatus status = SPARE;
     private long heardMs;
+    boolean resting;
 
     SimulatedLog(SimulatedProcess process) {
         this.process = process;
@@ -61,7 +62,7 @@ final class SimulatedLog implements Log {
     /** Receives the group's state from its leader, or notes that no leader is in contact. */
     void heartbeat(SimulatedLog leader, long term, Map<String, Long> unresponsive) {
         if (leader == null) {
-            if (process.nowMs() - heardMs > SimulatedRaft.ELECTION_MS && status.leader() != null) {
+            if (process.nowMs() - heardMs > (resting ? 4 : 1) * SimulatedRaft.ELECTION_MS && status.leader() != null) {
                 show(
                         map,
                         new VoterStatus(
@@ -249,6 +250,11 @@ final class SimulatedLog implements Log {
                 .filter(voter -> voter.id().equals(voterId))
                 .forEach(voter -> raft().elect(raft().find(voter), status.term()));
         return Future.succeededFuture();
+    }
+
+    @Override
+    public void rest(boolean now) {
+        resting = now;
     }
 
     @Override

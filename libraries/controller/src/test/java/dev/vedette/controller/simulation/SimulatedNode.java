@@ -218,6 +218,11 @@ final class SimulatedNode implements GroupFollower.Parts {
     }
 
     @Override
+    public boolean isInUse() {
+        return simulation.hasClients();
+    }
+
+    @Override
     public void masterChanged(String master) {}
 
     @Override

@@ -58,7 +58,7 @@ final class SimulatedTransport implements Transport {
 
             @Override
             public Future<NodeReport> poll(long sequence, long timeoutMs, boolean hasLeader) {
-                return process.world.request(process, address, node -> {
+                return process.world.request(process, address, timeoutMs, node -> {
                     if (hasLeader && node.cluster != null) {
                         node.cluster.votersReached();
                     }

@@ -154,9 +154,16 @@ final class World {
 
     /** Sends a request that may be lost, delayed or repeated. */
     <T> Future<T> request(SimulatedProcess from, String address, Function<SimulatedProcess, Future<T>> handler) {
+        return request(from, address, 0, handler);
+    }
+
+    /** The same for a request that the receiver may hold for this long. */
+    <T> Future<T> request(
+            SimulatedProcess from, String address, long holdMs, Function<SimulatedProcess, Future<T>> handler) {
         requests++;
         Promise<T> reply = Promise.promise();
-        Runnable cancel = from.after(REQUEST_TIMEOUT_MS, () -> reply.tryFail("no reply in time"));
+        Runnable cancel = from.after(
+                Math.max(REQUEST_TIMEOUT_MS, holdMs + REQUEST_TIMEOUT_MS / 4), () -> reply.tryFail("no reply in time"));
         Machine to = at(address);
         for (int copies = chance(lossPercent) ? 2 * random.nextInt(2) : 1; copies > 0 && from.alive; copies--) {
             after(latencyMs(), () -> {

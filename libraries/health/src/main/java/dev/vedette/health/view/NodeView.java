@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param kind {@code server} or {@code sentinel}
  * @param via the source of this information
  * @param seenMillis time of the latest report on the console's clock; 0 if the node has never reported
+ * @param currentMillis the last time at which that report was known to be current; later for an idle node that reports rarely
  * @param silent whether the node is unreachable: its reports timed out, or it has never replied
  * @param problem why the latest poll failed; otherwise empty
  * @param offBus whether this is a Hazelcast cluster member that is polled because it stopped reporting on the event bus
@@ -38,6 +39,7 @@ public record NodeView(
         String kind,
         Via via,
         long seenMillis,
+        long currentMillis,
         boolean silent,
         String problem,
         boolean offBus,

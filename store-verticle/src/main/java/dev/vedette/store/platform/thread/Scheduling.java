@@ -24,6 +24,9 @@ public final class Scheduling {
      */
     static final long SHORT_SLICE_NANOS = 200_000;
 
+    /** Preempts the JIT compilers and other processes, and is preempted by a store's event loop. */
+    static final long MEDIUM_SLICE_NANOS = 500_000;
+
     /** The kernel's maximum slice. Any waking thread preempts a thread that uses it. */
     static final long LONG_SLICE_NANOS = 100_000_000;
 
@@ -63,11 +66,20 @@ public final class Scheduling {
 
     /** Gives the calling thread a short time slice for the rest of its life, which lowers its wake-up latency. */
     public static void useShortTimeSlice() {
+        shorten(SHORT_SLICE_NANOS);
+    }
+
+    /** The same with a longer slice, for threads that hand small tasks to each other, as in a failover. */
+    public static void useMediumTimeSlice() {
+        shorten(MEDIUM_SLICE_NANOS);
+    }
+
+    private static void shorten(long sliceNanos) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment attributes = attributes(arena);
             // Kernels before Linux 6.12 report no slice.
             if (attributes.get(JAVA_LONG, RUNTIME_AT) > 0) {
-                attributes.set(JAVA_LONG, RUNTIME_AT, SHORT_SLICE_NANOS);
+                attributes.set(JAVA_LONG, RUNTIME_AT, sliceNanos);
                 change(attributes);
             }
         }
