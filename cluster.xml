@@ -21,7 +21,6 @@
     -->
     <property name="vedette.bus.port">5711</property>
     <!-- A member is removed after this many seconds without a heartbeat. Failover safety does not depend on it. -->
-    <property name="hazelcast.heartbeat.interval.seconds">2</property>
     <property name="hazelcast.max.no.heartbeat.seconds">10</property>
     <!-- Must be the same in all processes. -->
     <property name="hazelcast.partition.count">31</property>

@@ -30,7 +30,6 @@ final class HazelcastDefaults {
             // A connection attempt during a partition must not outlast it. The kernel's SYN backoff grows to a minute.
             Map.entry("hazelcast.socket.connect.timeout.seconds", "2"),
             // Detect dead members quickly. Vedette's safety does not depend on this detection.
-            Map.entry("hazelcast.heartbeat.interval.seconds", "2"),
             Map.entry(HEARTBEAT_TIMEOUT, "10"),
             Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
             Map.entry("hazelcast.merge.next.run.delay.seconds", "1"),
@@ -54,6 +53,7 @@ final class HazelcastDefaults {
                 PORTS_TO_TRY,
                 Math.min(PORTS_TO_TRY_MAX, config.getNetworkConfig().getPortCount()));
 
+        setIfAbsent(config, "hazelcast.heartbeat.interval.seconds", heartbeatSeconds(config) < 10 ? 1 : 2);
         config.getCRDTReplicationConfig().setReplicationPeriodMillis(Integer.MAX_VALUE); // no such data exists
         // A lost operation blocks the event bus until it times out. One to a dead member should last until its removal.
         int seconds = Math.clamp(heartbeatSeconds(config), CALL_SECONDS_MIN, CALL_SECONDS_MAX);

@@ -25,6 +25,13 @@ class HazelcastDefaultsTest {
         assertEquals(2 * seconds, properties.getSeconds(ClusterProperty.MASTERSHIP_CLAIM_TIMEOUT_SECONDS));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1", "9, 1", "10, 2"})
+    void aShortHeartbeatTimeoutGetsFrequentHeartbeats(String heartbeatSeconds, int seconds) {
+        HazelcastProperties properties = defaultsWith(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS, heartbeatSeconds);
+        assertEquals(seconds, properties.getSeconds(ClusterProperty.HEARTBEAT_INTERVAL_SECONDS));
+    }
+
     @Test
     void aConfiguredTimeoutIsKept() {
         HazelcastProperties properties = defaultsWith(ClusterProperty.OPERATION_CALL_TIMEOUT_MILLIS, "90000");
