@@ -63,7 +63,7 @@ class DiskWatchTest {
                 .toList();
         for (; nowMs < 30_000; nowMs += 100) {
             writesByEndMs.getOrDefault(nowMs, List.of()).forEach(done -> done.accept(null));
-            watches.forEach(DiskWatch::check);
+            watches.forEach(watch -> watch.check(false));
         }
         return events;
     }
