@@ -143,6 +143,15 @@ final class HandoverSteps {
             if (listed < 0 && PausedPromotion.applies(master, chosen)) {
                 return PausedPromotion.start(t, master, chosen);
             }
+            if (listed < 0
+                    && master.quorum() != null
+                    && info.role() == Role.MASTER
+                    && t.at.since(master.failover().startedMs()) < REPLY_MS) {
+                // A replica reconnects when it gets its first map. Promoting it without the master could lose writes.
+                return t.at.since(server.infoAskedMs()) < Probing.EAGER_INFO_MS
+                        ? master
+                        : master.with(Probing.askInfo(t, master, server));
+            }
             if (listed < 0 || info.role() == Role.REPLICA) {
                 return refused(t, master, chosen.address() + " is not its connected replica");
             }

@@ -22,6 +22,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state machine in quorum mode. It starts from a settled simulated sentinel, and the test plays the Raft group. */
 class QuorumFailoverTest {
@@ -199,6 +201,28 @@ class QuorumFailoverTest {
         view(null);
         feed(at -> new Event.MasterDownAsked(at, 1, M, 7, peer));
         assertEquals(peer, effects(Effect.AnswerMasterDown.class).getFirst().leader());
+    }
+
+    private void infoArrives(Address server) {
+        feed(at -> new Event.InfoArrived(
+                at, master().linkTo(server), cluster.node(server.port()).info()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPlannedFailoverWaitsBrieflyForAReplicaThatReconnects(boolean returns) {
+        view(map(true, M, 1, ALL, null));
+        cluster.node(Q.port()).linkUp = false;
+        feed(at -> new Event.FailoverRequested(at, 1, Cluster.GROUP));
+        ALL.forEach(this::infoArrives);
+        run(500);
+        assertEquals(List.of(), effects(Effect.Promote.class));
+
+        cluster.node(Q.port()).linkUp = returns;
+        infoArrives(M);
+        run(600);
+        assertEquals(returns ? 1 : 0, effects(Effect.Handover.class).size());
+        assertEquals(returns, effects(Effect.Promote.class).isEmpty());
     }
 
     private QuorumView resting() {
