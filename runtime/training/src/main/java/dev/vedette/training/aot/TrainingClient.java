@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -23,6 +25,8 @@ final class TrainingClient {
 
     /** The number of keys that {@code DEBUG POPULATE} creates and {@link #work} accesses. */
     static final int WORK_KEYS = 200_000;
+
+    private static final Set<Integer> GIVEN_PORTS = ConcurrentHashMap.newKeySet();
 
     private TrainingClient() {}
 
@@ -134,8 +138,13 @@ final class TrainingClient {
         return replies;
     }
 
+    /** Never returns a port twice. The kernel may, because a port stays free until its process has started. */
     static int freePort() throws IOException {
-        return LocalPorts.probe(new InetSocketAddress(0));
+        int port;
+        do {
+            port = LocalPorts.probe(new InetSocketAddress(0));
+        } while (!GIVEN_PORTS.add(port));
+        return port;
     }
 
     /** Sends pipelines of 16 commands, mostly GET and SET, with one write per pipeline. */
