@@ -49,11 +49,14 @@ public final class VedetteMain implements Runnable {
     /** Runs a subcommand and exits with its status. */
     public static void main(String[] arguments) {
         GarbageLimit.start();
+        ProcessEnd.exit(execute(arguments));
+    }
+
+    static int execute(String... arguments) {
         boolean cli = arguments.length > 0 && arguments[0].equals("cli");
-        ProcessEnd.exit(
-                cli
-                        ? CliCommand.execute(RawArguments.of(arguments))
-                        : RawArguments.execute(new VedetteMain(), arguments));
+        return cli
+                ? CliCommand.execute(RawArguments.of(arguments))
+                : RawArguments.execute(new VedetteMain(), arguments);
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * The process types that each have their own AOT cache, with their main class and JVM options. Must match the scripts
- * in bin/.
+ * in bin/, except that the tools are trained in one batch.
  */
 public enum Kind {
     NODE("NodeMain", "common store cluster"),
@@ -14,7 +14,7 @@ public enum Kind {
     CLUSTERED_SERVER("ServerMain", "common store cluster"),
     CLUSTERED_SENTINEL("ServerMain", "common small cluster"),
     CONSOLE("ConsoleMain", "common small cluster"),
-    TOOL("VedetteMain", "tool");
+    TOOL("CommandBatch", "tool");
 
     private final String mainClass;
     private final String options;

@@ -3,6 +3,7 @@ package dev.vedette.training.aot;
 import dev.vedette.file.Resources;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -253,8 +254,33 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
         });
     }
 
-    private static Training tool() {
-        return new Training(Kind.TOOL, List.of("demo", "--help"), process -> process.waitFor(60, TimeUnit.SECONDS));
+    /** Runs each tool against a plain server. A tool that it refuses has loaded most of its classes by then. */
+    private Training tool() throws IOException {
+        int port = TrainingClient.freePort();
+        String address = "127.0.0.1:" + port;
+        return new Training(Kind.TOOL, List.of(), process -> {
+            Process server = startServer(serverArguments(port));
+            try {
+                TrainingClient.awaitPong(server, port);
+                TrainingClient.send(port, "SET a 1", "HSET h f v", "RPUSH l 1 2 3");
+                try (Writer commands = process.outputWriter()) {
+                    commands.write("""
+                            demo --help
+                            cli --node %1$s GET a
+                            status %1$s
+                            status %1$s --json
+                            group show --node %1$s
+                            cluster status %1$s
+                            backup tool.rdb --node %1$s
+                            check tool.rdb
+                            restore tool.rdb --node %1$s --yes --allow-memory-only
+                            """.formatted(address));
+                }
+                process.waitFor(TrainingClient.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            } finally {
+                end(server);
+            }
+        });
     }
 
     private List<String> serverArguments(int port) throws IOException {
