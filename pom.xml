@@ -98,6 +98,8 @@
     <!-- Most test JVMs are short-lived or mostly wait, so the optimizing compiler only costs CPU. A module can clear unit.test.jit. -->
     <quick.jit>-XX:TieredStopAtLevel=1</quick.jit>
     <unit.test.jit>${quick.jit}</unit.test.jit>
+    <!-- The verifier takes a quarter of a JVM's start. The training of the AOT caches keeps it. -->
+    <quick.loading>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quick.loading>
     <!-- A module's exceptions to the dependency check, as group:artifact patterns: dependencies that none of its classes
          names, such as service providers and native libraries; and transitive ones that only its tests name. -->
     <indirectly.used>none</indirectly.used>
@@ -233,7 +235,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
-            <argLine>${coverage.agent} ${jvm.flags} ${unit.test.jit} -XX:+UseSerialGC -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
+            <argLine>${coverage.agent} ${jvm.flags} ${unit.test.jit} ${quick.loading} -XX:+UseSerialGC -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
             <includes><include>**/*Test.java</include></includes>
             <failIfNoTests>false</failIfNoTests>
           </configuration>
@@ -241,7 +243,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
           <configuration>
-            <argLine>${coverage.agent} ${jvm.flags} ${quick.jit} -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
+            <argLine>${coverage.agent} ${jvm.flags} ${quick.jit} ${quick.loading} -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
             <includes><include>**/*IT.java</include></includes>
             <groups>${it.groups}</groups>
             <environmentVariables><VEDETTE_FORCE_IO_THREADS>${vedette.io.threads}</VEDETTE_FORCE_IO_THREADS></environmentVariables>

@@ -159,7 +159,9 @@ def main() -> None:
     options = parse_options()
     interrupt_on_signals()
     # The load is light, so the optimizing compiler would only take CPU time from the other nodes.
-    os.environ.setdefault("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx256m")
+    os.environ.setdefault("VEDETTE_JAVA_OPTS",
+                          "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+                          " -XX:ArchiveRelocationMode=0 -Xmx256m")
     with contextlib.ExitStack() as stack:
         if options.fsync_delay:
             stack.enter_context(slow_disk.preloaded(options.fsync_delay)).touch()

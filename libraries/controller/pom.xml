@@ -12,11 +12,6 @@
   <name>Vedette: controller</name>
   <description>The voter loop and the node agent of quorum mode and cluster mode, without I/O.</description>
 
-  <properties>
-    <!-- The simulations run long enough to gain from the optimizing compiler. -->
-    <unit.test.jit/>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>

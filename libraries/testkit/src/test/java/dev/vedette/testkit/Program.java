@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class Program {
 
     private static final String JAVA_OPTIONS = "VEDETTE_JAVA_OPTS";
-    /** A short-lived server spends much of its CPU time in the optimizing compiler, and gains nothing from it. */
-    private static final String QUICK_JIT = "-XX:TieredStopAtLevel=1";
+    /** A short-lived program spends much of its CPU time optimizing, verifying and relocating its classes, and gains nothing from that. */
+    private static final String QUICK_START =
+            "-XX:TieredStopAtLevel=1 -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0";
 
     /** The outcome of a process that has exited. */
     public record Result(int status, String out, String err) {
@@ -35,7 +36,7 @@ public final class Program {
     private final List<String> command = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
     private @Nullable Path directory;
-    private String javaOptions = QUICK_JIT + " -Dvedette.audit=true";
+    private String javaOptions = QUICK_START + " -Dvedette.audit=true";
     private String input = "";
 
     private Program(Object... arguments) {
