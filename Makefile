@@ -5,16 +5,19 @@ NEED = scripts/needs.sh require
 KEEP_BUILD := $(if $(shell command -v flock 2> /dev/null),flock -s -o .) env VEDETTE_NO_BUILD=1
 # With STRICT=yes, a build also runs Error Prone, NullAway, the dependency check, the formatter's check and Javadoc.
 UNCHECKED = -P '!strict,!format,!publish'
-# Only Error Prone runs long enough to gain from the optimizing compiler.
-MAVEN_JIT = $(if $(STRICT),,-XX:TieredStopAtLevel=1)
+# A phase runs serially, also below `make -j`. The command line's variables reach it through the environment.
+SUBMAKE = env MAKEFLAGS= $(MAKE) --no-print-directory
 MAVEN_ENV = $(TOOLS) $(KEEP_BUILD) \
-	MAVEN_OPTS="$(MAVEN_JIT) -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
+	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 PACKAGE = $(MVN) -T 2 $(UNCHECKED) -Dmaven.test.skip -am package
 # Maven lints only the sources that it compiles, so this deletes the classes that it has compiled since the last lint.
 FORGET_UNCHECKED = find . -path ./target -prune -o -path '*/target/*classes/*.class' \
 	$(if $(wildcard target/linted),-newer target/linted) -exec rm {} +
-REACTOR = $(if $(STRICT),$(FORGET_UNCHECKED) && $(MVN) -T 2 $(1) && mkdir -p target && touch target/linted,$(MVN) -T 2 $(UNCHECKED) $(1))
+# Only Error Prone runs long enough to gain from the optimizing compiler.
+AGENT = target/error-prone/agent.jar
+STRICT_MVN = $(SUBMAKE) -s $(AGENT) && $(FORGET_UNCHECKED) && MAVEN_OPTS="-javaagent:$(AGENT) -XX:TieredStopAtLevel=4 $$MAVEN_OPTS" && $(MVN)
+REACTOR = $(if $(STRICT),$(STRICT_MVN) -T 2 $(1) && touch target/linted,$(MVN) -T 2 $(UNCHECKED) $(1))
 # The short rounds run the simulations with their first seeds, omit the tests with @LongRound, and run a fixed sample of @Sampled cases.
 FIRST_SEEDS = -Dvedette.sim.seeds=1000 -Dvedette.cuts=250 -Dvedette.model.sequences=20
 ROUND = -DexcludedGroups=long-round -Dvedette.short=true $(if $(SEED),-Dvedette.sample=$(SEED) -Dvedette.peers.seed=$(SEED))
@@ -22,8 +25,12 @@ TEST_OPTIONS = $(FIRST_SEEDS) $(ROUND) $(if $(IO_THREADS),-Dvedette.io.threads=$
 WITH_PEERS = $(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dfailsafe.failIfNoSpecifiedTests=false
 # With hybrid cgroups, buildah cannot start containers.
 BUILDAH_ENV = BUILDAH_ISOLATION=$(or $(BUILDAH_ISOLATION),chroot)
-PHASE = scripts/phase.sh $(1) $(MAKE) --no-print-directory $(1)
+PHASE = scripts/phase.sh $(1) $(SUBMAKE) $(1)
 LONG = $(MAVEN_ENV) $(BUILDAH_ENV) scripts/long/runner.py
+# These have only virtual time, so they can wait for spare CPU time. Other unit tests have time limits.
+SIMULATIONS = **/simulation/*Test,**/*SimulationTest,**/FirstStartTest
+export SPARE_CPU ?= $(if $(filter test-system test-full,$(MAKECMDGOALS)),nice -n 19)
+LAST_RELEASE = scripts/build-commit.sh $$(cat scripts/last-release.txt)
 UNIT_GROUPS = sim sim-controller sim-migration $(addprefix test-,power-cuts model control-plane resharding drill load interruptions \
 	transfers search large-quorum jobs embedded-soak gradle hosts history stability redis-suite upgrade packages image kubernetes)
 
@@ -47,27 +54,42 @@ check: ## Check the format, lint all code and run the unit tests. Needs neither 
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
 
-test: tools ## Run the unit tests, the tutorial and a failover in each mode, and list the checks that cannot run. STRICT=yes also lints.
-	@rm -f target/not-run target/phases
-	@$(if $(STRICT),$(call PHASE,lint))
-	@$(call PHASE,test-checker)
-	@$(call PHASE,test-first-round)
+test: test-first-round ## Run the unit tests, the tutorial and a failover in each mode, and list the checks that cannot run. STRICT=yes also lints.
+	@$(call PHASE,test-simulations)
 	@scripts/phase.sh
 	@scripts/needs.sh report
 
-test-first-round:
-	$(call REACTOR,verify -Dvedette.caches.options=--quick $(TEST_OPTIONS) -Dit.groups=quick-round \
-		$$($(NEED) linux 'the integration tests' || echo -DskipITs))
+test-first-round: tools
+	@rm -f target/not-run target/phases
+	@$(if $(STRICT),$(call PHASE,lint))
+	@$(call PHASE,test-checker)
+	@$(call PHASE,test-build)
+
+test-build:
+	$(call REACTOR,verify -Dvedette.caches.options=--quick $(TEST_OPTIONS) -Dsurefire.excludes='$(SIMULATIONS)' \
+		-Dit.groups=quick-round $$($(NEED) linux 'the integration tests' || echo -DskipITs))
+
+# Failsafe may be using the default temporary directory, and deletes it.
+test-simulations:
+	$(MAVEN_ENV) $(SPARE_CPU) mvn -B -ntp -T 2 -P built validate surefire:test $(TEST_OPTIONS) \
+		-Dtest='$(SIMULATIONS)' -Dsurefire.failIfNoSpecifiedTests=false -DtempDir=surefire-simulations
+
+$(AGENT): pom.xml $(wildcard scripts/lint/error-prone*)
+	scripts/lint/error-prone-agent.sh $@
 
 ##@ Further test rounds
 
-test-system: test ## Then run the rest of .ci/run on the same build. `make -o test test-system` repeats only that rest.
-	@rm -f target/not-run
-	@$(MAKE) --no-print-directory -k timed-test-modules timed-test-programs timed-test-alerts-round timed-test-two-at-a-time timed-test-stability-round; status=$$?; \
-		$(MAKE) --no-print-directory test-times; scripts/phase.sh; scripts/needs.sh report && exit $$status
+test-system: test test-second-round ## Then run the rest of .ci/run on the same build. `make -o test-first-round test-second-round` repeats only that rest.
+	@$(SUBMAKE) test-times; scripts/phase.sh; scripts/needs.sh report
+
+# These often leave a core idle. The build of the last release gets it, and with -j 2 the simulations do too.
+test-second-round: test-first-round
+	@$(TOOLS) ! scripts/needs.sh has namespaces || { $(MAVEN_ENV) nice -n 19 $(LAST_RELEASE) > /dev/null; } & \
+		$(SUBMAKE) -k $(addprefix timed-test-,modules programs alerts-round stability-round); status=$$?; \
+		wait; $(call PHASE,test-two-at-a-time) && exit $$status
 
 timed-%:
-	+@$(call PHASE,$*)
+	@$(call PHASE,$*)
 
 # These mostly wait. The histories and the upgrade have their own network namespaces. Beside the Java tests, they would starve.
 test-two-at-a-time:
@@ -99,7 +121,7 @@ test-alerts-round:
 
 test-upgrade-round:
 	@$(TOOLS) if $(NEED) namespaces 'the rolling upgrade' && $(NEED) python 'the rolling upgrade'; then \
-		old=$$($(MAVEN_ENV) scripts/build-commit.sh $$(cat scripts/last-release.txt)) && \
+		old=$$($(MAVEN_ENV) $(LAST_RELEASE)) && \
 		$(KEEP_BUILD) unshare --net sh -c 'ip link set lo up && exec scripts/rolling_upgrade.py "$$0" nodes-once' "$$old"; fi
 
 test-long: tools ## Run the long units that have not passed on this source tree. UNITS="sim drill", SKIP=kubernetes, SHARD=2/8.
