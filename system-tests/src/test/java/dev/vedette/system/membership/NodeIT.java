@@ -71,6 +71,9 @@ class NodeIT {
                 metrics -> metrics.contains("vedette_forward"));
 
         second.awaitOutput("The Raft leader in term");
+        Path map = home(2).resolve("quorum-" + sentinelPort + "/mymaster/group.json");
+        String replica = "\"host\":\"" + host(1) + "\"";
+        Eventually.match("the map lists the replica", () -> Files.readString(map), text -> text.contains(replica));
         second.signal("TERM");
         assertEquals(0, second.awaitExit());
         assertTrue(second.out().contains("FAILOVER requested to " + host(1)), second.out());
