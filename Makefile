@@ -14,8 +14,8 @@ PACKAGE = $(MVN) -T 2 $(UNCHECKED) -Dmaven.test.skip -am package
 # Maven lints only the sources that it compiles, so this deletes the classes that it has compiled since the last lint.
 FORGET_UNCHECKED = find . -path ./target -prune -o -path '*/target/*classes/*.class' \
 	$(if $(wildcard target/linted),-newer target/linted) -exec rm {} +
-# Only Error Prone runs long enough to gain from the optimizing compiler.
 AGENT = target/error-prone/agent.jar
+# Only Error Prone runs long enough to gain from the optimizing compiler.
 STRICT_MVN = $(SUBMAKE) -s $(AGENT) && $(FORGET_UNCHECKED) && MAVEN_OPTS="-javaagent:$(AGENT) -XX:TieredStopAtLevel=4 $$MAVEN_OPTS" && $(MVN)
 REACTOR = $(if $(STRICT),$(STRICT_MVN) -T 2 $(1) && touch target/linted,$(MVN) -T 2 $(UNCHECKED) $(1))
 # The short rounds run the simulations with their first seeds, omit the tests with @LongRound, and run a fixed sample of @Sampled cases.
@@ -75,7 +75,7 @@ test-simulations:
 		-Dtest='$(SIMULATIONS)' -Dsurefire.failIfNoSpecifiedTests=false -DtempDir=surefire-simulations
 
 $(AGENT): pom.xml $(wildcard scripts/lint/error-prone*)
-	scripts/lint/error-prone-agent.sh $@
+	scripts/lint/error-prone-agent.sh
 
 ##@ Further test rounds
 

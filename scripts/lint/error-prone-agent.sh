@@ -1,9 +1,9 @@
 #!/bin/sh
-# Builds a Java agent that only adds Error Prone and NullAway to Maven's own class path: scripts/lint/error-prone-agent.sh JAR
+# Builds target/error-prone/agent.jar, a Java agent that only adds Error Prone and NullAway to Maven's own class path.
 # Otherwise javac loads them anew for each of the hundred compilations, so they always run cold, and take three times as long.
 set -eu
 cd "$(dirname "$0")/../.."
-directory=$PWD/$(dirname "$1")
+directory=$PWD/target/error-prone
 rm -rf "$directory"
 mkdir -p "$directory"
 
@@ -20,4 +20,4 @@ echo 'public class ClassPathAgent { public static void premain(String options) {
   printf '  %s\n' lib/*.jar
 } > manifest
 "${JAVA_HOME:+$JAVA_HOME/bin/}javac" ClassPathAgent.java
-"${JAVA_HOME:+$JAVA_HOME/bin/}jar" --create --file "${1##*/}" --manifest manifest ClassPathAgent.class
+"${JAVA_HOME:+$JAVA_HOME/bin/}jar" --create --file agent.jar --manifest manifest ClassPathAgent.class
