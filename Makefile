@@ -31,7 +31,7 @@ LONG = $(MAVEN_ENV) $(BUILDAH_ENV) scripts/long/runner.py
 SIMULATIONS = **/simulation/*Test,**/*SimulationTest,**/FirstStartTest
 export SPARE_CPU ?= $(if $(filter test-system test-full,$(MAKECMDGOALS)),nice -n 19)
 LAST_RELEASE = scripts/build-commit.sh $$(cat scripts/last-release.txt)
-UNIT_GROUPS = sim sim-controller sim-migration $(addprefix test-,power-cuts model control-plane resharding drill load interruptions \
+UNIT_GROUPS = sim sim-controller sim-sharding sim-migration $(addprefix test-,power-cuts model control-plane resharding drill load interruptions \
 	transfers search large-quorum jobs embedded-soak gradle hosts history stability redis-suite upgrade packages image kubernetes)
 
 .PHONY: $(UNIT_GROUPS) $(shell sed -n 's/^\([a-z-]*\):.*/\1/p' Makefile)
@@ -93,7 +93,7 @@ timed-%:
 
 # These mostly wait. The histories and the upgrade have their own network namespaces. Beside the Java tests, they would starve.
 test-two-at-a-time:
-	@$(MAKE) --no-print-directory -k -j 2 $(addprefix timed-test-,history-round-servers history-round-nodes upgrade-round chart)
+	@$(MAKE) --no-print-directory -k -j 2 $(addprefix timed-test-,history-round-sharded history-round-servers history-round-nodes upgrade-round chart)
 
 # These test the first round's jars. Only Failsafe's second goal fails, so the tests of every module run.
 PROGRAM_TESTS = vedette/system/**/*IT vedette/system/**/*Live vedette/junit5/**/*IT
@@ -107,7 +107,8 @@ test-modules test-programs:
 test-history-round-servers: HISTORY = --kinds quorum,unconfirmed,shards --cases partition,partition-readers,kill-master,pause --pause 8
 test-history-round-nodes: HISTORY = --kinds nodes \
 	--cases partition-readers,planned-failover,kill-master,unplugged-host,wiped-host,rolling-restart,crash-all,replace-host
-test-history-round-servers test-history-round-nodes:
+test-history-round-sharded: HISTORY = --kinds sharded --cases partition-readers,reshard-power-cut,join-partition,lost-host
+test-history-round-servers test-history-round-nodes test-history-round-sharded:
 	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
 		$(KEEP_BUILD) system-tests/check_history.py --rounds 1 $(HISTORY); fi
 

@@ -43,6 +43,7 @@ def full_size() -> Iterator[Unit]:
 def simulations() -> Iterator[Unit]:
     yield Unit("sim", java("SimulationTest", "sim.seeds=10000"))
     yield Unit("sim-controller", java("ControllerSimulationTest", "controller.seeds=10000"))
+    yield Unit("sim-sharding", java("ShardingSimulationTest", "sharding.seeds=2000"))
     yield Unit("sim-migration", java("MigrationSimulationTest", "sim.seeds=10000"))
     yield Unit("power-cuts", java("PowerCutTest") + " ${SEED:+-Dvedette.cut=$SEED}")
     yield Unit("model", java("OperatorActionsIT", f"model.seed={SEED}", f"model.sequences={1 if os.environ.get('SEED') else 1000}"))
@@ -72,7 +73,7 @@ def programs() -> Iterator[Unit]:
     if os.environ.get("ARGS"):
         yield Unit("history", "system-tests/check_history.py $ARGS", "build", "namespaces")
     else:
-        for kind in "redis", "quorum", "hazelcast", "five", "shards", "nodes":
+        for kind in "redis", "quorum", "hazelcast", "five", "shards", "nodes", "sharded":
             for part, (first, rounds) in enumerate([(1, 2), (3, 2), (5, 1)], 1):
                 yield Unit(f"history/{kind}-{part}",
                            f"system-tests/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",

@@ -6,9 +6,11 @@ import dev.vedette.node.Peers;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.SecretFile;
+import dev.vedette.topology.Sharding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,6 +54,14 @@ final class NodeFlags {
             paramLabel = "HOST",
             description = "To found a group, all its hosts. To join one, any of its members. All use the same ports.")
     List<String> peers = List.of();
+
+    @Option(
+            names = "--shards",
+            paramLabel = "N",
+            description =
+                    "Found a Redis Cluster with N shards, each with three copies. Later, 'vedette group set shards' changes the number.")
+    @Nullable
+    String shards;
 
     @Option(
             names = "--witness",
@@ -147,8 +157,14 @@ final class NodeFlags {
         } else if (!masterName.matches("[\\w.-]+")) {
             throw new IOException("--master-name may have only letters, digits, dots, hyphens and underscores.");
         }
+        try {
+            Optional.ofNullable(shards).ifPresent(Sharding::parseCount);
+        } catch (IllegalArgumentException invalid) {
+            throw new IOException("Invalid --shards. " + invalid.getMessage() + ".", invalid);
+        }
         return new NodeOptions(
                 Peers.of(peers, bindAddresses),
+                shards,
                 witness,
                 masterName,
                 sentinelPort,

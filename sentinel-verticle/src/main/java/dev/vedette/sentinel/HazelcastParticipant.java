@@ -57,7 +57,7 @@ final class HazelcastParticipant implements Reports.Listener {
         this.server = server;
         this.quorum = quorum;
         this.log = log;
-        pace = new StatusPace(runtime::isResting);
+        pace = new StatusPace(() -> runtime.isResting() && !quorum.isHostBusy());
     }
 
     /** Retries after a timeout, because a network partition can lose an operation. */

@@ -3,6 +3,9 @@ package dev.vedette.sentinel;
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.ManagedUsers;
 import dev.vedette.controller.group.GroupMap;
+import dev.vedette.controller.hosts.Host;
+import dev.vedette.controller.hosts.ShardedGroupMode;
+import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Event.Setting;
@@ -57,6 +60,11 @@ public final class SentinelControl {
         return quorum.subscribe(Objects.requireNonNull(runtime.state().masters().get(name), name), node, earlyVerdicts);
     }
 
+    /** See {@link QuorumGroups#host}. Call it on the sentinel's event loop. */
+    public ShardedGroupMode host(Host host, GroupMap.Subscriber node, Supplier<List<String>> serverLogin) {
+        return quorum.host(host, node, serverLogin);
+    }
+
     /** Returns whether the master's group needs this sentinel as a voter, and has not added it yet. */
     public Future<Boolean> awaitsVote(String name) {
         return withMaster(
@@ -78,15 +86,21 @@ public final class SentinelControl {
         return onLoop(() -> Future.succeededFuture(server.acl().manage(users)));
     }
 
-    /** Sets the credentials for the master's servers and for the other sentinels. */
+    /** Sets the credentials for the other sentinels, and for the master's servers if this sentinel monitors it. */
     public Future<Void> logInAs(String name, String user, String password) {
-        return withMaster(name, master -> {
-            if (user.equals(master.settings().authUser())
-                    && password.equals(master.settings().authPass())) {
+        return onLoop(() -> {
+            SentinelSettings settings =
+                    runtime.settings().with("sentinel-user", user).with("sentinel-pass", password);
+            if (!settings.equals(runtime.settings())) {
+                runtime.use(settings);
+                decider.submit(Event.PeerCredentialsChanged::new);
+            }
+            Master master = runtime.state().masters().get(name);
+            if (master == null
+                    || (user.equals(master.settings().authUser())
+                            && password.equals(master.settings().authPass()))) {
                 return Future.succeededFuture();
             }
-            runtime.use(runtime.settings().with("sentinel-user", user).with("sentinel-pass", password));
-            decider.submit(Event.PeerCredentialsChanged::new);
             List<Setting> login = List.of(new Setting.AuthUser(user), new Setting.AuthPass(password));
             return ask((at, id) -> new Event.SetOptions(at, id, name, login));
         });

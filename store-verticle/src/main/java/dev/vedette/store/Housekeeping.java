@@ -74,6 +74,7 @@ final class Housekeeping {
         server.clients.tracking.forgetKeysBeyondLimit();
         copies.check();
         server.memory.usage.usedBytes(); // updates the peak
+        server.memory.usage.share();
         expire();
         if (!server.scripting.isBusy()) {
             server.saving.tick();
@@ -85,10 +86,12 @@ final class Housekeeping {
         noteDataUse();
         long commands = countCommands();
         if (++cycles % CYCLES_PER_SECOND == 0
+                && server.memory.usage.watchesHeap()
                 && !server.dataset.keyspace.isSnapshotActive()
                 && !server.dataset.persistence.isLoading()) {
             Runtime heap = Runtime.getRuntime();
             long data = server.memory.usage.usedBytes()
+                    + server.memory.usage.otherHeapDataBytes()
                     - server.dataset.keyspace.offHeapBytes()
                     - server.memory.usage.replicationBytes();
             garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);

@@ -287,6 +287,7 @@ public final class StoreServer {
                 siblings,
                 records,
                 memory.usage,
+                stats,
                 snapshotEnvironment,
                 environment.failureClock());
         control = controlled.agent;

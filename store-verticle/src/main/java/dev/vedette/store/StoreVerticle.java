@@ -32,6 +32,7 @@ import dev.vedette.store.sharding.MessageLinks;
 import dev.vedette.store.sharding.migration.PeerLink;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.local.ToVoter;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.tls.Encryption;
@@ -316,6 +317,7 @@ public final class StoreVerticle extends VerticleBase {
         serving.hangUp();
         return Future.join(stopped, serving.stopIoThreads(), listening.unregister())
                 .onComplete(done -> {
+                    server().memory.usage.close();
                     server().scripting.close();
                     server().dataset.extensions.close();
                 });
@@ -344,6 +346,7 @@ public final class StoreVerticle extends VerticleBase {
     @ApiStatus.Internal
     public void release() {
         if (server != null) {
+            server.memory.usage.close();
             server.dataset.extensions.close();
             server.dataset.keyspace.release();
         }
@@ -507,6 +510,13 @@ public final class StoreVerticle extends VerticleBase {
                                 .map(_ -> action.apply(
                                         config, running.controlled.condition().loading()))
                                 .onComplete(result))))
+                .compose(Function.identity());
+    }
+
+    /** Delivers a committed map, as CONTROL PUT does. Thread-safe. */
+    @ApiStatus.Internal
+    public Future<?> putMap(ClusterMap map) {
+        return onLoop(running -> running.control.outcome(done -> running.control.put(map, done)))
                 .compose(Function.identity());
     }
 

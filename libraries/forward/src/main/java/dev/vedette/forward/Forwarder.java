@@ -11,6 +11,7 @@ import dev.vedette.net.KeepAlive;
 import dev.vedette.net.VertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
@@ -77,6 +78,7 @@ public final class Forwarder {
     private final LongAdder evicted = new LongAdder();
     private volatile @Nullable RoleCheck master;
     private volatile String obstacle = "no sentinel has named a master";
+    private @Nullable Handler<NetSocket> diversion;
     private long timer = -1;
     private boolean resting;
     private long alertMillis = nowMillis();
@@ -150,6 +152,15 @@ public final class Forwarder {
                 switchTo(address);
             }
             alert();
+        });
+    }
+
+    /** Passes all further connections to this handler, because there is no single master. It runs on the forwarder's event loop. */
+    public void divert(Handler<NetSocket> handler) {
+        loop.runOnContext(_ -> {
+            diversion = handler;
+            vertx.cancelTimer(timer);
+            List.copyOf(waiting).forEach(relay -> reject(relay, "the group is sharded"));
         });
     }
 
@@ -262,6 +273,9 @@ public final class Forwarder {
         accepted.increment();
         if (closing || VertxInternals.channel(socket).remoteAddress() == null) {
             socket.close(); // A connection that is already reset may have no address.
+            return;
+        } else if (diversion != null) {
+            diversion.handle(socket);
             return;
         } else if (relays.size() >= options.maxClients()) {
             count(rejected, "the limit is " + options.maxClients() + " clients");

@@ -49,7 +49,14 @@ public final class InfoMetrics {
      * @param nowMillis the time on the node's clock
      */
     public static Buffer text(String info, long nowMillis) {
+        return text(info, Map.of(), nowMillis);
+    }
+
+    /** The same for a process with several servers, whose metrics have their port as a label. */
+    public static Buffer text(String info, Map<Integer, String> infoByPort, long nowMillis) {
         Samples samples = new Samples();
+        infoByPort.forEach(
+                (port, text) -> add(InfoFields.parse(text), Labels.of("port", port.toString()), nowMillis, samples));
         add(InfoFields.parse(info), Labels.EMPTY, nowMillis, samples);
         return samples.text();
     }

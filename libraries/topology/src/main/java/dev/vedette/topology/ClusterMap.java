@@ -91,6 +91,24 @@ public record ClusterMap(
         return first(clusterId, true, quorum, Shard.of(shardId, 1, epoch, self, phase, quorum.minInSync(1)), endpoint);
     }
 
+    /** Returns the map of a sharded group before any server has been placed. */
+    public static ClusterMap ofShardedGroup(String clusterId, Group group) {
+        return new ClusterMap(
+                clusterId,
+                1,
+                0,
+                true,
+                WriteQuorum.MAJORITY,
+                Map.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                FeatureLevel.GROUP,
+                null,
+                group);
+    }
+
     private static ClusterMap first(
             String clusterId, boolean sharded, WriteQuorum quorum, Shard shard, Endpoint endpoint) {
         Leader leader = shard.leader();
@@ -152,7 +170,7 @@ public record ClusterMap(
 
     /** Returns the number of voters that a cluster of this size should have. */
     public int wantedVoters() {
-        return wantedVoters(nodes.size());
+        return wantedVoters(sharded && group != null ? group.members().size() : nodes.size());
     }
 
     public static int wantedVoters(int nodeCount) {
@@ -172,6 +190,18 @@ public record ClusterMap(
     /** Returns true if this is the map of that group of nodes, or the ID is empty. */
     public boolean mayBelongTo(String groupId) {
         return groupId.isEmpty() || (group != null && group.id().equals(groupId));
+    }
+
+    /** Returns true for a cluster of {@code vedette node} hosts, whose voters place the servers and the slots. */
+    public boolean isShardedGroup() {
+        return sharded && group != null;
+    }
+
+    /** Returns the nodes that announce this host. */
+    public List<Node> nodesOn(String host) {
+        return nodes.values().stream()
+                .filter(node -> node.endpoint().host().equals(host))
+                .toList();
     }
 
     /** Returns the node's shard, or null if the node is not in the map. */

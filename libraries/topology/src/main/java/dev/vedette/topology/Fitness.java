@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param risks the impairments that it has, has recently had, or is close to
  * @param member its {@code write-quorum-member}
  * @param slowReplicas the replicas that it considers slow as their master
+ * @param unclaimed true while it should fsync each write, but its data would not count after a crash, as before its first AOF is complete
+ * @param redirecting true if it is a sharded node's server, and has just replied MOVED
  */
 public record Fitness(
         @Nullable Impairment impairment,
@@ -19,4 +21,6 @@ public record Fitness(
         long impairedAtOffset,
         List<Impairment> risks,
         boolean member,
-        List<Copy> slowReplicas) {}
+        List<Copy> slowReplicas,
+        boolean unclaimed,
+        boolean redirecting) {}

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param removed the hosts that an operator has removed, by member ID
  * @param durability the directives that the founding has fixed. Empty if each host's configuration decides, as in an earlier release
  * @param history the last changes of the settings, oldest first
+ * @param sharding null unless the group is sharded
  */
 public record Group(
         String id,
@@ -26,7 +27,8 @@ public record Group(
         Map<String, Member> removed,
         Map<String, String> durability,
         Settings settings,
-        List<Edit> history) {
+        List<Edit> history,
+        @Nullable Sharding sharding) {
     public static final Group NONE = founded("", Map.of());
 
     /** The map stores this directive as its {@link WriteQuorum}, and not among the settings. */
@@ -36,9 +38,17 @@ public record Group(
      * One host. Both addresses are {@code host:port}.
      *
      * @param address that of its voter
-     * @param server null for a witness
+     * @param server null for a witness. In a sharded group, the address of the host's first server
+     * @param zone the host's availability zone, or null
      */
-    public record Member(String address, @Nullable String server) {
+    public record Member(
+            String address,
+            @Nullable String server,
+            @Nullable String zone) {
+        public Member(String address, @Nullable String server) {
+            this(address, server, null);
+        }
+
         public String host() {
             return address.substring(0, address.lastIndexOf(':'));
         }
@@ -108,13 +118,27 @@ public record Group(
         history = List.copyOf(history);
     }
 
+    /** Creates a group that is not sharded. */
+    public Group(
+            String id,
+            long revision,
+            Map<String, Member> members,
+            Map<String, Member> removed,
+            Map<String, String> durability,
+            Settings settings,
+            List<Edit> history) {
+        this(id, revision, members, removed, durability, settings, history, null);
+    }
+
     private static <T> Map<String, T> sorted(Map<String, T> map) {
         return Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }
 
-    /** Returns a new group, which has admitted no member yet. */
+    /** Returns a new group, which has admitted no member yet. It is sharded if the fixed values include a number of shards. */
     public static Group founded(String id, Map<String, String> durability) {
-        return new Group(id, 0, Map.of(), Map.of(), durability, Settings.NONE, List.of());
+        String shards = durability.get(Sharding.SHARDS);
+        Sharding sharding = shards == null ? null : new Sharding(Sharding.parseCount(shards), Set.of());
+        return new Group(id, 0, Map.of(), Map.of(), durability, Settings.NONE, List.of(), sharding);
     }
 
     /** Returns true if both groups have an ID, and the IDs differ. */
@@ -123,7 +147,7 @@ public record Group(
     }
 
     public Group withMembers(Map<String, Member> value) {
-        return new Group(id, revision, value, removed, durability, settings, history);
+        return new Group(id, revision, value, removed, durability, settings, history, sharding);
     }
 
     /** Returns the members' hosts, sorted. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Changes of the map's {@link Group}. */
@@ -51,16 +52,52 @@ final class GroupRules {
         Map<String, Group.Member> removed = new TreeMap<>(old.removed());
         require(members.containsKey(change.id()), "The host is not a member");
         removed.put(change.id(), Objects.requireNonNull(members.remove(change.id())));
+        String host = Objects.requireNonNull(removed.get(change.id())).host();
+        Sharding sharding = old.sharding();
+        require(sharding == null || draft.base.nodesOn(host).isEmpty(), "The host still runs servers");
         draft.group = new Group(
-                old.id(), change.revision(), members, removed, old.durability(), old.settings(), old.history());
+                old.id(),
+                change.revision(),
+                members,
+                removed,
+                old.durability(),
+                old.settings(),
+                old.history(),
+                sharding == null ? null : sharding.withDraining(host, false));
+    }
+
+    static void drain(Draft draft, MapChange.SetDraining change) {
+        Group old = group(draft, change.revision());
+        require(old.hosts().contains(change.host()), "The host is not a member");
+        draft.group = new Group(
+                old.id(),
+                change.revision(),
+                old.members(),
+                old.removed(),
+                old.durability(),
+                old.settings(),
+                old.history(),
+                sharding(draft).withDraining(change.host(), change.draining()));
+    }
+
+    static Sharding sharding(Draft draft) {
+        Sharding sharding = group(draft).sharding();
+        if (sharding == null) {
+            throw new Draft.Refused("The group is not sharded");
+        }
+        return sharding;
     }
 
     static void edit(Draft draft, MapChange.EditSettings change) {
         Group.Edit edit = change.edit();
         Group old = group(draft, edit.revision());
         Group.Settings settings = old.settings();
+        Sharding sharding = old.sharding();
         if (!edit.ofUser() && edit.name().equals(Group.WRITE_QUORUM)) {
-            ShardRules.setWriteQuorum(draft, quorum(edit.after()));
+            ShardRules.setWriteQuorum(draft, parse(edit.after(), WriteQuorum::parse));
+        } else if (!edit.ofUser() && edit.name().equals(Sharding.SHARDS)) {
+            sharding = new Sharding(
+                    parse(edit.after(), Sharding::parseCount), sharding(draft).draining());
         } else {
             settings = settings.with(edit);
         }
@@ -79,13 +116,13 @@ final class GroupRules {
         while (history.size() > KEPT_EDITS || (history.size() > 1 && bytes(history) > SETTINGS_BYTES_MAX)) {
             history.removeFirst();
         }
-        draft.group =
-                new Group(old.id(), edit.revision(), old.members(), old.removed(), old.durability(), settings, history);
+        draft.group = new Group(
+                old.id(), edit.revision(), old.members(), old.removed(), old.durability(), settings, history, sharding);
     }
 
-    private static WriteQuorum quorum(@Nullable String text) {
+    private static <T> T parse(@Nullable String text, Function<String, T> parser) {
         try {
-            return WriteQuorum.parse(String.valueOf(text));
+            return parser.apply(String.valueOf(text));
         } catch (IllegalArgumentException invalid) {
             throw new Draft.Refused(String.valueOf(invalid.getMessage()));
         }

@@ -115,4 +115,17 @@ public sealed interface MapChange {
 
     /** @param sentinelsUser applies unless the group has one */
     record EditSettings(Group.Edit edit, @Nullable String sentinelsUser) implements MapChange {}
+
+    /** @param revision the group's revision after the change */
+    record SetDraining(String host, boolean draining, long revision) implements MapChange {}
+
+    /** Places a server on a host of a sharded group, which then starts it. The first server of a new shard becomes its master. */
+    record AddServer(String nodeId, String host, int port, String shardId) implements MapChange {}
+
+    /** Applies all of these changes or none, and only to the map from which they were planned. */
+    record Planned(long mapVersion, List<MapChange> changes) implements MapChange {
+        public Planned {
+            changes = List.copyOf(changes);
+        }
+    }
 }

@@ -19,10 +19,22 @@ public final class MapRules {
 
     private static Draft draft(ClusterMap map, MapChange change) {
         Draft draft = new Draft(map, map.version() + 1);
+        if (change instanceof MapChange.Submit submit) {
+            return submit(draft, submit);
+        }
+        edit(draft, change);
+        return draft;
+    }
+
+    static void edit(Draft draft, MapChange change) {
         switch (change) {
-            case MapChange.Submit submit -> {
-                return submit(draft, submit);
+            case MapChange.Submit _ -> throw new Draft.Refused("A node's request cannot be part of a plan");
+            case MapChange.Planned plan -> {
+                require(plan.mapVersion() == draft.base.version(), "The map has changed in the meantime");
+                plan.changes().forEach(step -> edit(draft, step));
             }
+            case MapChange.AddServer add -> NodeRules.addServer(draft, add);
+            case MapChange.SetDraining drain -> GroupRules.drain(draft, drain);
             case MapChange.Register register -> NodeRules.register(draft, register);
             case MapChange.Forget forget -> NodeRules.forget(draft, forget.nodeId());
             case MapChange.Join join -> NodeRules.join(draft, join);
@@ -54,7 +66,6 @@ public final class MapRules {
             case MapChange.RemoveMember remove -> GroupRules.remove(draft, remove);
             case MapChange.EditSettings edit -> GroupRules.edit(draft, edit);
         }
-        return draft;
     }
 
     private static Draft submit(Draft unchanged, MapChange.Submit submit) {

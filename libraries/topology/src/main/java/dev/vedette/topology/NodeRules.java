@@ -74,6 +74,35 @@ final class NodeRules {
                 Node.registered(leader.nodeId(), change.endpoint(), change.shardId(), leader.startId(), draft.version));
     }
 
+    /** The server counts as failed until it has started and registered. */
+    static void addServer(Draft draft, MapChange.AddServer change) {
+        var _ = GroupRules.sharding(draft);
+        String id = change.nodeId();
+        require(!draft.nodes.containsKey(id), "The node is already a member");
+        for (Node other : draft.nodes.values()) {
+            boolean conflicts = other.endpoint().clusterPort() == change.port()
+                    || other.shardId().equals(change.shardId());
+            require(
+                    !conflicts || !other.endpoint().host().equals(change.host()),
+                    "The host has that port or shard already");
+        }
+        Endpoint endpoint = new Endpoint(change.host(), change.port(), 0, change.port(), "", false, true);
+        draft.put(Node.registered(id, endpoint, change.shardId(), "", draft.version)
+                .withFailed(true));
+        if (draft.shards.containsKey(change.shardId())) {
+            ShardRules.nodeAdded(draft, change.shardId());
+        } else {
+            int minInSync = draft.writeQuorum.minInSync(Sharding.COPIES);
+            draft.put(Shard.of(
+                    change.shardId(),
+                    draft.version,
+                    draft.nextEpoch(),
+                    new Leader(id, "", ""),
+                    Phase.FOUNDING,
+                    minInSync));
+        }
+    }
+
     static void replicate(Draft draft, MapChange.Replicate change) {
         Node node = draft.node(change.nodeId());
         Shard to = draft.shard(draft.node(change.masterId()).shardId());

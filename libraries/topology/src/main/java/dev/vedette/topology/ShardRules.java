@@ -73,6 +73,7 @@ final class ShardRules {
         if (quorum.equals(draft.writeQuorum)) {
             return;
         }
+        require(!draft.base.isShardedGroup(), "The write quorum of a sharded group is always 'majority'");
         require(!quorum.enabled() || draft.marks.isEmpty(), "A slot is being moved key by key; finish that first");
         draft.writeQuorum = quorum;
         for (Shard shard : List.copyOf(draft.shards.values())) {
@@ -118,6 +119,8 @@ final class ShardRules {
     }
 
     private static int target(Draft draft, Shard shard) {
-        return draft.writeQuorum.minInSync(draft.nodesOf(shard.id()).size());
+        int nodes = draft.nodesOf(shard.id()).size();
+        // The further copies of a sharded group replace others, so they must not raise the minimum.
+        return draft.writeQuorum.minInSync(draft.base.isShardedGroup() ? Sharding.COPIES : nodes);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,18 @@ public record Zones(Map<String, String> byNodeId) {
 
     public Zones {
         byNodeId = Collections.unmodifiableMap(new TreeMap<>(byNodeId));
+    }
+
+    /** Returns the zones of a sharded group, whose map has that of each host. */
+    public static Zones ofHosts(ClusterMap map) {
+        Map<String, String> zones = new HashMap<>();
+        for (Group.Member member : Objects.requireNonNull(map.group()).members().values()) {
+            String zone = member.zone();
+            if (zone != null) {
+                map.nodesOn(member.host()).forEach(node -> zones.put(node.id(), zone));
+            }
+        }
+        return new Zones(zones);
     }
 
     /** Returns the node's zone, or an empty string. */

@@ -54,7 +54,7 @@ public final class ServerAssembly {
 
     /** Opens the cluster port while the data loads, so that a large server votes from the start. */
     private Future<?> startVoter() {
-        return config.getBool("cluster-enabled")
+        return config.getBool("cluster-enabled") && !config.isShardOfNode()
                 ? ClusterVoter.start(store.clusterNode(), addresses, log).onSuccess(started -> voter = started)
                 : Future.succeededFuture();
     }

@@ -4,6 +4,7 @@ import dev.vedette.controller.node.DirectoryOwner;
 import dev.vedette.controller.node.Hello;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
 import dev.vedette.topology.WriteQuorum;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,13 @@ record Durability(Map<String, String> own, Map<String, String> founding, Set<Str
             }
         }
         return new Durability(own, founding, given);
+    }
+
+    /** Adds {@code --shards}, which a founding fixes in the same way: a group is sharded for good, or not at all. */
+    Durability withShards(@Nullable String shards) {
+        Map<String, String> values = new TreeMap<>(founding);
+        values.compute(Sharding.SHARDS, (_, _) -> shards);
+        return new Durability(own, values, given);
     }
 
     /** Returns the values that the group has fixed for this host. A host of an earlier release has none, and keeps its own. */

@@ -10,6 +10,7 @@ import dev.vedette.store.config.OutputLimits;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
 import dev.vedette.topology.WriteQuorum;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,9 +54,11 @@ final class GroupDirectives {
      * @param info the INFO of a running server
      */
     static void checkValue(String name, ServerConfig next, InfoFields info, Group group) {
-        long servers = group.members().values().stream()
-                .filter(member -> member.server() != null)
-                .count();
+        long servers = group.sharding() != null
+                ? Sharding.COPIES
+                : group.members().values().stream()
+                        .filter(member -> member.server() != null)
+                        .count();
         long clients = Math.max(
                 info.number("connected_clients", 0),
                 CLIENTS_PER_HOST * group.members().size());
@@ -113,15 +116,20 @@ final class GroupDirectives {
         }
     }
 
-    /** Returns a sentence about evictions after a space, or an empty string. Throws a {@link Refusal} if the memory limit would stop writes. */
-    static String checkMemory(String name, ServerConfig next, InfoFields info) {
-        long limit = next.getLong("maxmemory");
+    /**
+     * Returns a sentence about evictions after a space, or an empty string. Throws a {@link Refusal} if the memory limit would stop writes.
+     *
+     * @param share the part of the host's limit that the server has
+     */
+    static String checkMemory(String name, ServerConfig next, InfoFields info, double share) {
+        long limit = (long) Math.ceil(next.getLong("maxmemory") * share);
         long used = info.number("used_memory", 0);
         if (!name.matches("maxmemory(-policy)?") || limit <= 0 || limit > used) {
             return "";
         }
         String policy = next.getString("maxmemory-policy");
-        String cause = "A server uses " + used + " bytes, and maxmemory would be " + limit;
+        String cause = "A server uses " + used + " bytes, and " + (share < 1 ? "its share of " : "")
+                + "maxmemory would be " + limit;
         if (limit <= info.number("used_memory_startup", 0) + info.number("mem_replication_backlog", 0)) {
             throw new Refusal(cause + ", which leaves nothing for keys.");
         } else if (!policy.startsWith("allkeys")) {

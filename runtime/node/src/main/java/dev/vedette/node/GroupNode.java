@@ -4,21 +4,16 @@ import dev.vedette.assembly.SentinelAssembly;
 import dev.vedette.console.settings.HealthSource;
 import dev.vedette.console.settings.HostNode;
 import dev.vedette.controller.Platform;
-import dev.vedette.controller.group.GroupMap;
 import dev.vedette.controller.node.DataSummary;
-import dev.vedette.controller.node.GroupChanges;
 import dev.vedette.controller.node.GroupFollower;
 import dev.vedette.controller.node.GroupStart;
 import dev.vedette.controller.node.Hello;
 import dev.vedette.controller.node.StartRules;
-import dev.vedette.file.ConfigurationFile;
 import dev.vedette.forward.Forwarder;
 import dev.vedette.membership.HazelcastMember;
-import dev.vedette.net.HostPort;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.process.Installation;
-import dev.vedette.process.NotifySocket;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.Version;
 import dev.vedette.process.log.ServerLog;
@@ -26,15 +21,11 @@ import dev.vedette.sentinel.SentinelControl;
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.server.HostedServer;
-import dev.vedette.server.MonitoringPort;
 import dev.vedette.server.PidFile;
-import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.FatalConfigException;
-import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.topology.Group;
-import dev.vedette.training.jit.WarmUpSwitch;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -44,18 +35,15 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A server, a sentinel and a forwarder in one process. Each has its own event loop, so that a busy store silences no other. */
+/** The {@link NodeServers}, a sentinel and a forwarder in one process. Each has its own event loop, so that a busy store silences no other. */
 public final class GroupNode {
     /** The node stays reachable after a conflict, so that the other founders report it too. */
     private static final long CONFLICT_SECONDS = 5;
@@ -83,10 +71,11 @@ public final class GroupNode {
     private final Context loop;
 
     private final Platform platform;
+    private final NodeBase base;
     private List<String> knownHosts = List.of();
     private volatile boolean serving;
     private volatile @Nullable SentinelAssembly currentSentinel;
-    private volatile Function<String, Future<Void>> stopServer = _ -> Future.succeededFuture();
+    private volatile @Nullable NodeServers servers;
     private final AtomicBoolean leaving = new AtomicBoolean();
     private final AtomicReference<@Nullable HealthSource> assessment = new AtomicReference<>();
 
@@ -115,11 +104,12 @@ public final class GroupNode {
         this.exit = exit;
         this.onHosts = onHosts;
         pidFile = PidFile.of(config);
-        durability = Durability.of(config, options.flagged());
+        durability = Durability.of(config, options.flagged()).withShards(options.shards());
         ServerDefaults.apply(config, options.peers(), memberPasswords);
         access = new NodeAccess(config, memberPasswords);
+        Group.Member addresses = options.member(options.peers().self(), options.witness(), access.serverPort());
         self = new Hello.Configuration(
-                options.member(options.peers().self(), options.witness(), access.serverPort()),
+                new Group.Member(addresses.address(), addresses.server(), config.getStringOrNull("availability-zone")),
                 options.peers().hosts(),
                 "--master-name " + options.masterName() + " --port " + access.serverPort(),
                 access.secretIds(),
@@ -134,7 +124,8 @@ public final class GroupNode {
         exchange = new PeerExchange(loop, options, access);
         parts = new NodeParts(loop, files, access, durability, options.masterName(), this::groupChanged);
         follower = new GroupFollower(platform, self, files.stored(), parts);
-        configure(parts.directives(files.stored(), files.stored().settings()));
+        NodeBase.configure(
+                config, parts.directives(files.stored(), files.stored().settings()), log);
         groupChanged(files.stored());
         if (options.witness()) {
             log.log(
@@ -144,6 +135,21 @@ public final class GroupNode {
             checkServerPort();
         }
         forwarder = MasterPort.open(config, options, access, sentinelLog);
+        base = new NodeBase(
+                config,
+                options,
+                log,
+                loop,
+                platform,
+                files,
+                access,
+                durability,
+                parts,
+                follower,
+                exchange,
+                forwarder,
+                assessment,
+                this::serverEnded);
         PidFile.create(pidFile, log);
     }
 
@@ -161,11 +167,10 @@ public final class GroupNode {
         files.claim(self);
     }
 
-    /** Lays the group's directives over a configuration that no server owns yet. */
-    private void configure(Map<String, String> directives) {
-        config.group()
-                .derive(directives, false)
-                .forEach(error -> log.log(Level.WARNING, "Cannot apply the group's settings: " + error));
+    /** SHUTDOWN at one server stops the whole node. */
+    private void serverEnded(int status) {
+        Future<Void> rest = status != 0 ? Future.succeededFuture() : files.isSharded() ? shutdown("") : stopOthers();
+        rest.onComplete(_ -> exit.accept(status));
     }
 
     private void groupChanged(Group group) {
@@ -238,28 +243,22 @@ public final class GroupNode {
         SentinelAssembly sentinel = startSentinel(host);
         SentinelControl control = sentinel.control();
         parts.attach(control);
-        boolean earlyVerdicts =
-                Objects.requireNonNullElse(options.downAfterMillis(), NodeOptions.AUTO) == NodeOptions.AUTO;
-        GroupMap map = onLoop(() -> Future.succeededFuture(
-                follower.follow(node -> control.subscribe(options.masterName(), node, earlyVerdicts))));
-        stopServer = _ -> plannedStop(control).run(null);
+        NodeServers own = files.isSharded() ? new ShardServers(base, control) : new SingleServer(base, control);
+        NodeCommands commands = onLoop(() -> Future.succeededFuture(own.subscribe()));
+        servers = own;
         member.onSuccess(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
                 .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the Hazelcast cluster", failure));
         StartRules.Serve serve = (StartRules.Serve) await(host.start);
         new RemovedFiles(files, options.instanceId()).recordInstance();
-        Future<Void> started =
-                options.witness() ? startWitness(control) : startServer(serve, joinsNow, control, member);
-        parts.attach(forwarder);
-        host.serve(new NodeCommands(map, new GroupChanges(platform, map), follower, parts, access));
+        Future<Void> started = own.start(serve, joinsNow, member);
+        host.serve(commands);
         serving = true;
         loop.runOnContext(_ -> follower.reapply());
         return started;
     }
 
     private <T> T onLoop(Supplier<Future<T>> action) {
-        return Future.<T>future(result -> loop.runOnContext(
-                        _ -> Future.succeededFuture().compose(_ -> action.get()).onComplete(result)))
-                .await();
+        return base.onLoop(action).await();
     }
 
     /** Returns a {@code Join} or a {@code Serve}, and throws for a conflict. */
@@ -276,24 +275,6 @@ public final class GroupNode {
         return step;
     }
 
-    private Future<Void> startWitness(SentinelControl control) {
-        NotifySocket.of(config.getString("supervised"), System.getenv(), log).ready();
-        return MonitoringPort.open(
-                        sentinelVertx,
-                        config,
-                        log,
-                        () -> Future.succeededFuture(""),
-                        () -> Future.succeededFuture(""),
-                        new NodeHealth(options.masterName(), control, forwarder, null, assessment).extras())
-                .mapEmpty();
-    }
-
-    private PlannedStop plannedStop(SentinelControl control) {
-        ShutdownHandover handover = new ShutdownHandover(
-                sentinelVertx, options.peers().self(), follower.hosts(), options.masterName(), exchange, forwarder);
-        return new PlannedStop(sentinelVertx, control, handover, log);
-    }
-
     private void join(SentinelHost host) throws IOException, InterruptedException {
         // Lettuce and Redisson fail at a sentinel without a master, so the node first tries to join without one.
         StartRules.Step step = onLoop(host.start::poll);
@@ -306,12 +287,14 @@ public final class GroupNode {
         files.join(join);
         log.log(
                 Level.INFO,
-                "Joined the group '" + options.masterName() + "', whose master is "
-                        + join.view().master());
+                "Joined the group '" + options.masterName()
+                        + (files.isSharded()
+                                ? "'"
+                                : "', whose master is " + join.view().master()));
     }
 
     private DataSummary readData() throws IOException, FatalConfigException {
-        if (!DataProbe.hasFiles(config)) {
+        if (files.isSharded() || !DataProbe.hasFiles(config)) {
             return DataSummary.EMPTY;
         } else if (options.witness()) {
             throw new IOException(config.directory()
@@ -328,7 +311,8 @@ public final class GroupNode {
 
     private SentinelAssembly startSentinel(SentinelHost host) throws IOException {
         SentinelOptions sentinelOptions = new SentinelOptions(
-                files.sentinel.configure(files.memberId(), follower.group(), files.owner() != null),
+                files.sentinel.configure(
+                        files.memberId(), follower.group(), files.owner() != null && !files.isSharded()),
                 files.sentinel.path,
                 Installation.program("vedette").toString(),
                 Version.VEDETTE,
@@ -349,55 +333,10 @@ public final class GroupNode {
         return sentinel == null ? Future.succeededFuture() : sentinel.stop().otherwiseEmpty();
     }
 
-    private Future<Void> startServer(
-            StartRules.Serve serve, boolean joinsNow, SentinelControl control, Future<HazelcastMember> member) {
-        Group group = follower.group();
-        Map<String, String> directives = parts.directives(group, group.settings());
-        if (!joinsNow
-                && !Objects.equals(
-                        directives.get("appendonly"),
-                        parts.directives(files.stored(), files.stored().settings())
-                                .get("appendonly"))) {
-            // The files to load are those that the last run has written. A later value applies after the load.
-            directives.put("appendonly", String.valueOf(config.show("appendonly")));
-        }
-        configure(directives);
-        config.group().join(group.id());
-        config.assign(Group.WRITE_QUORUM, serve.writeQuorum().toString());
-        HostPort master = serve.master() == null ? null : HostPort.parse(serve.master());
-        config.setMaster(master == null ? null : new MasterAddress(master.host(), master.port()));
-        durability.ignored(config).forEach(line -> log.log(Level.WARNING, line));
-        log.log(Level.WARNING, Durability.guarantee(config));
-        try {
-            ConfigRewriter.deleteWithheld(config);
-        } catch (IOException failure) {
-            log.log(
-                    Level.WARNING,
-                    "Cannot delete the password that an earlier release has copied to " + config.file() + ": "
-                            + ConfigurationFile.reason(failure));
-        }
-        HostedServer node = HostedServer.of(
-                ProcessVertx.start(1, log),
-                config,
-                log,
-                status -> (status == 0 ? stopOthers() : Future.succeededFuture()).onComplete(_ -> exit.accept(status)));
-        parts.attach(node.store(), group, directives);
-        stopServer = signal -> plannedStop(control)
-                .run(node.store())
-                .compose(_ -> node.shutdown(signal))
-                .onFailure(_ -> node.store().setLeaving(false));
-        NodeHealth health = new NodeHealth(options.masterName(), control, forwarder, node.store(), assessment);
-        return node.start(health.extras()).onSuccess(_ -> {
-            loop.runOnContext(_ -> follower.reapply());
-            WarmUpSwitch.install(config, node, log);
-            member.onSuccess(joined -> joined.vertx().runOnContext(_ -> node.joined(joined, control::isResting)));
-        });
-    }
-
     /** Gives up the node's roles if possible, and shuts down as {@link HostedServer#shutdown} does. Thread-safe. */
     public Future<Void> shutdown(String signal) {
-        return Future.<Void>future(stopped ->
-                        sentinelVertx.runOnContext(_ -> stopServer.apply(signal).onComplete(stopped)))
+        NodeServers own = servers;
+        return base.<Void>onLoop(() -> own == null ? Future.succeededFuture() : own.stop(signal))
                 .compose(_ -> stopOthers());
     }
 

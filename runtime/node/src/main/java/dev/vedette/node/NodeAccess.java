@@ -12,6 +12,7 @@ import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +122,16 @@ final class NodeAccess {
 
     Login serverLogin() {
         return Objects.requireNonNullElse(activeMemberLogin(), configured.login());
+    }
+
+    /** Returns the AUTH command of {@link #serverLogin}, or an empty list. */
+    List<String> serverAuth() {
+        Login login = serverLogin();
+        return login.password() == null
+                ? List.of()
+                : Stream.of("AUTH", login.user(), login.password())
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     Login sentinelLogin() {

@@ -3,7 +3,6 @@ package dev.vedette.node;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.controller.group.GroupMap;
 import dev.vedette.controller.node.GroupChanges;
-import dev.vedette.controller.node.GroupFollower;
 import dev.vedette.controller.node.HostRemoval;
 import dev.vedette.controller.node.Redirect;
 import dev.vedette.controller.node.Refusal;
@@ -11,26 +10,44 @@ import dev.vedette.store.StoreVerticle;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements the actions of SENTINEL NODE that carry {@code vedette group}. They run on the sentinel's event loop, and fail with a
  * {@link Refusal} or a {@link Redirect} if nothing has changed.
  */
-record NodeCommands(GroupMap map, GroupChanges changes, GroupFollower follower, NodeParts parts, NodeAccess access) {
+record NodeCommands(
+        GroupMap map,
+        GroupChanges changes,
+        NodeBase node,
+        @Nullable ShardedCommands sharded) {
     /** A change, with the value that it replaces, must fit into one entry of the Raft log. */
     private static final int ARGUMENT_BYTES_MAX = 65_536;
 
+    /** Returns further lines of INFO. */
+    String info() {
+        return sharded == null ? "" : sharded.info();
+    }
+
     Future<Reply> run(String action, List<String> arguments) {
+        if (sharded != null && action.equals("progress") && arguments.size() == 2) {
+            return Future.succeededFuture(
+                    ReplyValues.text(sharded.progress(arguments.getFirst(), arguments.getLast())));
+        }
         return switch (action + "/" + arguments.size()) {
-            case "show/0" -> Future.succeededFuture(ReplyValues.texts(describe(follower.group())));
+            case "show/0" ->
+                Future.succeededFuture(
+                        ReplyValues.texts(describe(node.follower().group())));
             case "history/0" ->
-                Future.succeededFuture(ReplyValues.texts(follower.group().history().stream()
+                Future.succeededFuture(ReplyValues.texts(node.follower().group().history().stream()
                         .map(NodeCommands::describe)
                         .toList()));
             case "export/0", "merge/1" -> Future.succeededFuture(FormerPeers.reply(action, map.image()));
@@ -47,18 +64,48 @@ record NodeCommands(GroupMap map, GroupChanges changes, GroupFollower follower, 
         GroupChanges.Plan plan = plan(action, arguments);
         return plan instanceof HostRemoval removal
                 ? removal.run()
-                : changes.commit(plan).map(note -> "The group has applied the change." + note);
+                : changes.commit(plan).map(note -> {
+                    String subject = lastingSubject(action, arguments);
+                    return sharded != null && subject != null
+                            ? sharded.pending(subject)
+                            : "The group has applied the change." + note;
+                });
+    }
+
+    /** Returns the subject of a change that a sharded group carries out after its commit, or null. */
+    private @Nullable String lastingSubject(String action, List<String> arguments) {
+        boolean ofShards = switch (action) {
+            case "set" -> arguments.getFirst().equalsIgnoreCase(Sharding.SHARDS);
+            case "undo" ->
+                map.image().group().history().stream()
+                        .anyMatch(edit -> Long.toString(edit.revision()).equals(arguments.getFirst())
+                                && !edit.ofUser()
+                                && edit.name().equals(Sharding.SHARDS));
+            default -> false;
+        };
+        return ofShards
+                ? ShardedCommands.SHARDS
+                : action.equals("remove") ? Peers.normalize(arguments.getFirst()) : null;
     }
 
     private GroupChanges.Plan plan(String action, List<String> arguments) {
+        Optional.ofNullable(sharded).ifPresent(ShardedCommands::requireVoter);
         if (action.equals("remove") && arguments.size() == 1) {
-            return new HostRemoval(changes, Peers.normalize(arguments.getFirst()));
+            String host = Peers.normalize(arguments.getFirst());
+            return sharded == null
+                    ? new HostRemoval(changes, host)
+                    : sharded.voter().changes.drain(host);
+        } else if (action.equals("keep") && arguments.size() == 1) {
+            if (sharded == null) {
+                throw new Refusal("Only a sharded group drains a host, so there is no removal to cancel.");
+            }
+            return sharded.voter().changes.cancelDrain(Peers.normalize(arguments.getFirst()));
         }
-        StoreVerticle server = parts.server();
+        StoreVerticle server = node.parts().server();
         if (server == null) {
             throw Redirect.to(map.image(), (member, _) -> member.server() != null);
         }
-        SettingsPlans plans = new SettingsPlans(server, parts, access);
+        SettingsPlans plans = new SettingsPlans(server, node.parts(), node.access(), sharded);
         if (action.equals("setuser") && !arguments.isEmpty()) {
             return plans.setUser(arguments.getFirst(), arguments.subList(1, arguments.size()));
         }
@@ -75,7 +122,8 @@ record NodeCommands(GroupMap map, GroupChanges changes, GroupFollower follower, 
 
     private List<String> describe(Group group) {
         List<String> lines = new ArrayList<>();
-        follower.hosts().forEach(host -> lines.add("host " + host));
+        node.follower().hosts().forEach(host -> lines.add("host " + host));
+        Optional.ofNullable(sharded).map(ShardedCommands::describe).ifPresent(lines::addAll);
         group.settings().users().forEach((name, rules) -> {
             if (!rules.isEmpty()) {
                 lines.add("user " + name + " " + rules);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state in a node's directory: its owner, and the group as the node last knew it. The node is in a group once its sentinel.conf monitors
- * a master. The methods that throw IOException block, and the others are thread-safe.
+ * a master, or in a sharded group, once it has an owner. The methods that throw IOException block, and the others are thread-safe.
  */
 final class NodeFiles {
     final SentinelFile sentinel;
@@ -97,11 +97,43 @@ final class NodeFiles {
         Path quorumState = server.resolve("quorum-" + serverPort + ".json");
         if (master != null) {
             readMember(state, master);
-        } else if (Files.exists(quorumState)) {
+        } else if (!readShardedMember(state.myId()) && Files.exists(quorumState)) {
             throw new IOException(quorumState
                     + " belongs to a quorum group whose sentinel's files are missing. To keep that group, move this host's"
                     + " sentinel.conf and Raft directory beside it. To found a new group with the data, delete it.");
         }
+    }
+
+    /** Returns false if the directory is not that of a sharded group's node. */
+    private boolean readShardedMember(@Nullable String id) throws IOException {
+        ClusterMap map = storedMap();
+        Group group = map == null || !map.sharded() ? null : map.group();
+        DirectoryOwner recorded = id == null ? null : ownerFile.read();
+        Group.Member member =
+                group == null || id == null ? null : group.members().get(id);
+        if (recorded == null && group != null && member != null) {
+            recorded = new DirectoryOwner(group.id(), member.host(), group.hosts(), group.durability(), true, false);
+        }
+        if (id == null || recorded == null || !recorded.isSharded()) {
+            if (group != null
+                    || !new ServerDirectories(directory(), platform).list().isEmpty()) {
+                throw new IOException(directory()
+                        + " has the servers of a sharded group, but no sentinel.conf or node.json that names their host."
+                        + " Restore those files, or start with an empty directory, which the group then fills.");
+            }
+            return false;
+        }
+        memberId = id;
+        owner = recorded;
+        adopted = group != null;
+        stored = group != null ? group : provisional(null, Map.of());
+        return true;
+    }
+
+    /** Returns true once the node has joined a sharded group. */
+    boolean isSharded() {
+        DirectoryOwner current = owner;
+        return current != null && current.isSharded();
     }
 
     private SentinelSettings.@Nullable Master masterOf(SentinelSettings state) throws IOException {
@@ -147,7 +179,9 @@ final class NodeFiles {
         });
         DirectoryOwner current = Objects.requireNonNull(owner);
         Group base = current.groupId().isEmpty() ? Group.NONE : Group.founded(current.groupId(), current.durability());
-        return former.with(map).toGroup(base.withMembers(members), host -> options.member(host, false, serverPort));
+        return current.isSharded()
+                ? base
+                : former.with(map).toGroup(base.withMembers(members), host -> options.member(host, false, serverPort));
     }
 
     boolean isRemoved() {
@@ -190,8 +224,13 @@ final class NodeFiles {
         formerFiles.delete();
         DirectoryOwner joined = new DirectoryOwner(
                 groupId, options.peers().self(), options.peers().hosts(), join.durability(), join.founded(), false);
-        ownerFile.write(joined);
-        sentinel.join(join.view(), memberId);
+        if (joined.isSharded()) {
+            var _ = sentinel.configure(memberId, join.view().group(), false); // stores the member's ID
+            ownerFile.write(joined);
+        } else {
+            ownerFile.write(joined);
+            sentinel.join(join.view(), memberId);
+        }
         owner = joined;
     }
 

@@ -1,7 +1,6 @@
 package dev.vedette.node;
 
 import dev.vedette.console.settings.HealthSource;
-import dev.vedette.forward.Forwarder;
 import dev.vedette.info.InfoFields;
 import dev.vedette.sentinel.SentinelControl;
 import dev.vedette.server.MonitoringPort;
@@ -10,27 +9,28 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's part of its metrics port. {@code writes} presents the group's assessment. The other checks are the node's own:
- * {@code master} passes while the master port is usable. {@code node} also requires that the group can rely
- * on this node's copy and vote, so that a rolling restart may stop the next node. Thread-safe.
+ * {@code master} passes while clients can use the node. {@code node} also requires that the group can rely
+ * on this node's copies and vote, so that a rolling restart may stop the next node. Thread-safe: the suppliers run on the sentinel's event loop.
  *
- * @param store null on a witness
- * @param assessment holds null until the console, or its stand-in, has started
+ * @param copies the servers on which the group relies
+ * @param labelled the servers whose metrics have their port as a label
+ * @param masterObstacle returns why clients cannot use the node, or an empty string
  */
 record NodeHealth(
-        String masterName,
+        NodeBase node,
         SentinelControl sentinel,
-        Forwarder forwarder,
-        @Nullable StoreVerticle store,
-        AtomicReference<@Nullable HealthSource> assessment) {
-
+        Supplier<List<StoreVerticle>> copies,
+        Supplier<Map<Integer, StoreVerticle>> labelled,
+        Supplier<Future<Boolean>> awaitsVote,
+        Supplier<Future<String>> masterObstacle) {
     /** A part that stalls for this long is left out of a scrape. */
     private static final long PART_SECONDS = 3;
 
@@ -38,25 +38,37 @@ record NodeHealth(
         return new MonitoringPort.Extras(
                 () -> sentinel.mastersInfo()
                         .timeout(PART_SECONDS, TimeUnit.SECONDS)
-                        .otherwise(_ -> forwarder.info()),
+                        .otherwise(_ -> node.forwarder().info()),
+                this::serverInfos,
                 () -> assessed(HealthSource::metrics, Buffer.buffer()),
                 checks());
     }
 
+    private Future<Map<Integer, String>> serverInfos() {
+        Map<Integer, String> infos = new ConcurrentSkipListMap<>();
+        return node.onLoop(() -> Future.join(labelled.get().entrySet().stream()
+                        .map(server -> server.getValue().info().onSuccess(text -> infos.put(server.getKey(), text)))
+                        .toList()))
+                .timeout(PART_SECONDS, TimeUnit.SECONDS)
+                .transform(_ -> Future.succeededFuture(new TreeMap<>(infos)));
+    }
+
     private <T> Future<T> assessed(Function<HealthSource, Future<T>> query, T unknown) {
-        HealthSource source = assessment.get();
+        HealthSource source = node.assessment().get();
         return source == null
                 ? Future.succeededFuture(unknown)
                 : query.apply(source).timeout(PART_SECONDS, TimeUnit.SECONDS).otherwise(unknown);
     }
 
     private Map<String, Supplier<Future<String>>> checks() {
-        Supplier<Future<String>> master = () -> Future.succeededFuture(forwarder.notReadyReason());
+        Supplier<Future<String>> master = () -> node.onLoop(masterObstacle);
         return Map.of(
                 "master",
                 master,
                 "node",
-                () -> then(then(serverObstacle(), this::voterObstacle), master),
+                () -> then(
+                        then(node.onLoop(() -> first(copies.get(), NodeHealth::serverObstacle)), this::voterObstacle),
+                        master),
                 "writes",
                 () -> assessed(HealthSource::writesObstacle, "Unknown"));
     }
@@ -65,14 +77,20 @@ record NodeHealth(
         return first.compose(obstacle -> obstacle.isEmpty() ? next.get() : first);
     }
 
-    private Future<String> serverObstacle() {
-        StoreVerticle server = store;
-        return server == null
-                ? Future.succeededFuture("")
-                : then(
-                        server.unready(),
-                        () -> server.administer(List.of(List.of("INFO", "replication")))
-                                .map(reply -> copyObstacle(InfoFields.parse(reply.toString()))));
+    /** Returns the first obstacle that a server has, or an empty string. */
+    static Future<String> first(List<StoreVerticle> servers, Function<StoreVerticle, Future<String>> obstacleOf) {
+        Future<String> obstacle = Future.succeededFuture("");
+        for (StoreVerticle server : servers) {
+            obstacle = then(obstacle, () -> obstacleOf.apply(server));
+        }
+        return obstacle;
+    }
+
+    private static Future<String> serverObstacle(StoreVerticle server) {
+        return then(
+                server.unready(),
+                () -> server.administer(List.of(List.of("INFO", "replication")))
+                        .map(reply -> copyObstacle(InfoFields.parse(reply.toString()))));
     }
 
     private static String copyObstacle(InfoFields replication) {
@@ -80,6 +98,6 @@ record NodeHealth(
     }
 
     private Future<String> voterObstacle() {
-        return sentinel.awaitsVote(masterName).map(waiting -> waiting ? "The sentinel does not vote yet." : "");
+        return node.onLoop(awaitsVote).map(waiting -> waiting ? "The sentinel does not vote yet." : "");
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of {@code vedette node} that are not directives.
  *
+ * @param shards the number of shards of a new group, or null
  * @param masterPort 0 for none
  * @param downAfterMillis null to keep the sentinel's stored value, or {@link #AUTO}
  * @param instanceId identifies this instance of the host, or null
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeOptions(
         Peers peers,
+        @Nullable String shards,
         boolean witness,
         String masterName,
         int sentinelPort,

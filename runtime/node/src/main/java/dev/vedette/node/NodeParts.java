@@ -11,15 +11,20 @@ import dev.vedette.sentinel.SentinelControl;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,15 +42,31 @@ final class NodeParts implements GroupFollower.Parts {
     private final Consumer<Group> others;
 
     private volatile @Nullable SentinelControl sentinel;
-    private volatile @Nullable StoreVerticle server;
+    private final List<Attached> servers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Forwarder forwarder;
 
     // The values that each part has.
     private volatile Map<String, String> sentinelUsers = Map.of();
-    private volatile Map<String, String> serverUsers = Map.of();
 
-    /** Null while only some of them may have been applied. */
-    private volatile @Nullable Map<String, String> serverDirectives;
+    /** One server, with the values that it has. */
+    private static final class Attached {
+        final StoreVerticle store;
+        final UnaryOperator<Map<String, String>> adapt;
+        volatile Map<String, String> users;
+        /** Null while only some of them may have been applied. */
+        volatile @Nullable Map<String, String> directives;
+
+        Attached(
+                StoreVerticle store,
+                UnaryOperator<Map<String, String>> adapt,
+                Map<String, String> users,
+                Map<String, String> directives) {
+            this.store = store;
+            this.adapt = adapt;
+            this.users = users;
+            this.directives = directives;
+        }
+    }
 
     /** @param others receives each group, for the parts that cannot fail */
     NodeParts(
@@ -78,19 +99,41 @@ final class NodeParts implements GroupFollower.Parts {
         forwarder = opened;
     }
 
-    /** Gives a server the group's users before its first client connects. It must have been created with these directives. */
-    void attach(StoreVerticle created, Group group, Map<String, String> directives) {
+    /**
+     * Gives a server the group's users before its first client connects. It must have been created with these directives.
+     *
+     * @param adapt turns the group's directives into this server's
+     */
+    void attach(
+            StoreVerticle created,
+            Group group,
+            Map<String, String> directives,
+            UnaryOperator<Map<String, String>> adapt) {
         created.startWith(
                 new ManagedUsers(access.memberPasswords(), group.settings().users()));
-        serverUsers = group.settings().users();
-        serverDirectives = directives;
-        server = created;
+        servers.add(new Attached(created, adapt, group.settings().users(), directives));
     }
 
-    /** Returns null on a witness, and until the server starts. Thread-safe. */
+    void detach(StoreVerticle stopped) {
+        servers.removeIf(server -> server.store.equals(stopped));
+    }
+
+    /** Returns the node's oldest server. Returns null on a witness, and until one starts. Thread-safe. */
     @Nullable
     StoreVerticle server() {
-        return server;
+        return servers.stream().map(server -> server.store).findFirst().orElse(null);
+    }
+
+    /** Returns the directives with which a server starts. It loads the files that its last run has written, so a new appendonly applies afterwards. */
+    Map<String, String> startDirectives(Group group, boolean hasRunBefore) {
+        Map<String, String> values = directives(group, group.settings());
+        String former = directives(files.stored(), files.stored().settings()).get("appendonly");
+        if (hasRunBefore && !Objects.equals(former, values.get("appendonly"))) {
+            values.put(
+                    "appendonly",
+                    Objects.requireNonNullElse(former, durability.own().get("appendonly")));
+        }
+        return values;
     }
 
     /** Returns the directives that the group lays over the server's own. Thread-safe. */
@@ -98,6 +141,7 @@ final class NodeParts implements GroupFollower.Parts {
         Map<String, String> values = durability.fixed(files.owner(), group);
         values.putAll(settings.directives());
         values.remove(Group.WRITE_QUORUM); // the server takes it from the map
+        values.remove(Sharding.SHARDS);
         if (settings.sentinelsUser() != null && !access.memberPasswords().isEmpty()) {
             values.put("masteruser", ManagedUsers.MEMBER);
             values.put("masterauth", access.memberPasswords().getFirst());
@@ -118,8 +162,7 @@ final class NodeParts implements GroupFollower.Parts {
 
     @Override
     public boolean isInUse() {
-        StoreVerticle store = server;
-        return store != null && store.isDataInUse();
+        return servers.stream().anyMatch(server -> server.store.isDataInUse());
     }
 
     /** A part that fails or stalls does not hold back the others. */
@@ -134,9 +177,9 @@ final class NodeParts implements GroupFollower.Parts {
         Future<?> recorded = files.needsRecord(group)
                 ? loop.executeBlocking(() -> files.record(group), false)
                 : Future.succeededFuture();
-        return onLoop(Future.join(secret, recorded, applyToSentinel(group), applyUsers(group), applyDirectives(group))
-                .timeout(STEP_SECONDS, TimeUnit.SECONDS)
-                .mapEmpty());
+        List<Future<?>> steps = new ArrayList<>(List.of(secret, recorded, applyToSentinel(group)));
+        servers.forEach(server -> steps.addAll(List.of(applyUsers(server, group), applyDirectives(server, group))));
+        return onLoop(Future.join(steps).timeout(STEP_SECONDS, TimeUnit.SECONDS).mapEmpty());
     }
 
     /** Returns a future with the same outcome that completes on the sentinel's event loop. */
@@ -161,15 +204,15 @@ final class NodeParts implements GroupFollower.Parts {
                         : control.logInAs(masterName, ManagedUsers.MEMBER, String.valueOf(member.password())));
     }
 
-    private Future<?> applyUsers(Group group) {
-        StoreVerticle store = server;
+    private static Future<?> applyUsers(Attached server, Group group) {
         Map<String, String> users = group.settings().users();
-        ManagedUsers changes = changes(serverUsers, users);
-        return store == null || changes.rules().isEmpty()
+        ManagedUsers changes = changes(server.users, users);
+        return changes.rules().isEmpty()
                 ? Future.succeededFuture()
-                : store.withUsers(acl -> acl.manage(changes))
+                : server.store
+                        .withUsers(acl -> acl.manage(changes))
                         .compose(NodeParts::unlessErrors)
-                        .map(_ -> serverUsers = users);
+                        .map(_ -> server.users = users);
     }
 
     private static ManagedUsers changes(Map<String, String> before, Map<String, String> after) {
@@ -178,16 +221,16 @@ final class NodeParts implements GroupFollower.Parts {
         return new ManagedUsers(List.of(), changed);
     }
 
-    private Future<?> applyDirectives(Group group) {
-        StoreVerticle store = server;
-        Map<String, String> values = directives(group, group.settings());
-        if (store == null || values.equals(serverDirectives)) {
+    private Future<?> applyDirectives(Attached server, Group group) {
+        Map<String, String> values = server.adapt.apply(directives(group, group.settings()));
+        if (values.equals(server.directives)) {
             return Future.succeededFuture();
         }
-        serverDirectives = null;
-        return store.withConfig((config, loading) -> config.group().derive(values, loading))
+        server.directives = null;
+        return server.store
+                .withConfig((config, loading) -> config.group().derive(values, loading))
                 .compose(NodeParts::unlessErrors)
-                .map(_ -> serverDirectives = values);
+                .map(_ -> server.directives = values);
     }
 
     private static Future<Void> unlessErrors(List<String> errors) {

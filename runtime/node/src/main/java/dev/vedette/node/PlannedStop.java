@@ -8,14 +8,14 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives up a stopping node's roles, so that no write waits for a timeout: the Raft leadership, the master's role, and the place in the
  * in-sync set. One deadline covers all steps. A step that fails is logged, and the stop continues.
  */
-record PlannedStop(Vertx vertx, SentinelControl sentinel, ShutdownHandover handover, System.Logger log) {
+record PlannedStop(Vertx vertx, SentinelControl sentinel, System.Logger log) {
 
     static final int LIMIT_MILLIS = 6000;
 
@@ -24,20 +24,29 @@ record PlannedStop(Vertx vertx, SentinelControl sentinel, ShutdownHandover hando
 
     private static final long POLL_MILLIS = 10;
 
-    /** Never fails. {@code store} is null on a witness. */
-    Future<Void> run(@Nullable StoreVerticle store) {
+    /**
+     * Never fails.
+     *
+     * @param handover moves the masters to other hosts, and receives the time at which the stop began
+     */
+    Future<Void> run(List<StoreVerticle> stores, LongFunction<Future<Void>> handover) {
         long startNanos = System.nanoTime();
         Future<Void> resigned = attempt("without passing on the Raft leadership", STEP_MILLIS, sentinel::resign);
-        if (store == null) {
+        if (stores.isEmpty()) {
             return resigned;
         }
-        return resigned.compose(_ -> attempt(
-                        "without a handover", remainingMillis(startNanos), () -> handover.request(store, startNanos)))
+        return resigned.compose(_ ->
+                        attempt("without a handover", remainingMillis(startNanos), () -> handover.apply(startNanos)))
                 .compose(_ -> {
                     long limitMillis = Math.min(STEP_MILLIS, remainingMillis(startNanos));
                     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMillis);
                     return attempt(
-                            "before it has left the in-sync set", limitMillis, () -> leaveInSyncSet(store, endNanos));
+                            "before it has left the in-sync set",
+                            limitMillis,
+                            () -> Future.all(stores.stream()
+                                            .map(store -> leaveInSyncSet(store, endNanos))
+                                            .toList())
+                                    .mapEmpty());
                 });
     }
 

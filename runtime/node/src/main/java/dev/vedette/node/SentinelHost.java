@@ -113,8 +113,10 @@ final class SentinelHost implements HostProcess {
     @Override
     public String info() {
         GroupView view = follower.view();
+        NodeCommands running = commands;
         return "node_run_id:" + runId + "\r\nnode_group_id:" + follower.group().id() + "\r\n"
-                + (view == null ? "" : FormerPeers.info(configuration(), view)) + forwarder.info();
+                + (view == null ? "" : FormerPeers.info(configuration(), view))
+                + (running == null ? "" : running.info()) + forwarder.info();
     }
 
     @Override

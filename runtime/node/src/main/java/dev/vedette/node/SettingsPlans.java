@@ -16,6 +16,7 @@ import dev.vedette.syntax.Quoting;
 import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.Group;
 import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Sharding;
 import dev.vedette.topology.WriteQuorum;
 import io.vertx.core.Future;
 import java.util.List;
@@ -25,7 +26,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Works out the edit for a change of a user or a directive. This node's server checks it, but nothing is applied. */
-record SettingsPlans(StoreVerticle server, NodeParts parts, NodeAccess access) {
+record SettingsPlans(
+        StoreVerticle server,
+        NodeParts parts,
+        NodeAccess access,
+        @Nullable ShardedCommands sharded) {
     /** Applies rules as ACL SETUSER does. A user that the group does not have yet starts from its rules on this server. */
     Plan setUser(String name, List<String> rules) {
         return changeUser(name, _ -> rules);
@@ -134,20 +139,42 @@ record SettingsPlans(StoreVerticle server, NodeParts parts, NodeAccess access) {
 
     /** @param value null to unset it */
     Plan setDirective(String given, @Nullable String value) {
+        if (given.equalsIgnoreCase(Sharding.SHARDS)) {
+            return setShards(value);
+        }
         String name = GroupDirectives.check(given);
+        if (sharded != null && name.equals(Group.WRITE_QUORUM)) {
+            throw new Refusal("The write quorum of a sharded group is always 'majority'.");
+        }
+        double share = sharded == null ? 1 : sharded.servers().memoryShareOf(server);
         return image -> parts.onLoop(server.withConfig((config, _) -> config.group()
                         .preview(parts.directives(image.group(), image.group().settings())))
-                .compose(current ->
-                        server.info().map(info -> editDirective(image, name, value, current, InfoFields.parse(info))))
+                .compose(current -> server.info()
+                        .map(info -> editDirective(image, name, value, current, InfoFields.parse(info), share)))
                 .recover(failure -> Future.failedFuture(
                         failure instanceof IllegalArgumentException
                                 ? new Refusal(failure.getMessage() + ".")
                                 : failure)));
     }
 
+    private Plan setShards(@Nullable String count) {
+        if (sharded == null) {
+            throw new Refusal(
+                    "This group is not sharded. Found another with 'vedette node --shards', and move the data with 'vedette import'.");
+        } else if (count == null) {
+            throw new Refusal("A sharded group always has a number of shards. Use 'vedette group set shards'.");
+        }
+        return sharded.voter().changes.setShards(count, System.currentTimeMillis());
+    }
+
     /** @param current a copy of the server's configuration */
     private Proposal editDirective(
-            GroupMap.Image image, String name, @Nullable String value, ServerConfig current, InfoFields info) {
+            GroupMap.Image image,
+            String name,
+            @Nullable String value,
+            ServerConfig current,
+            InfoFields info,
+            double memoryShare) {
         Group group = image.group();
         boolean quorum = name.equals(Group.WRITE_QUORUM);
         String after = quorum
@@ -166,7 +193,8 @@ record SettingsPlans(StoreVerticle server, NodeParts parts, NodeAccess access) {
             GroupDirectives.checkValue(name, next, info, group);
         }
         String effect = "Would change " + name + " from " + Quoting.word(String.valueOf(current.show(name))) + " to "
-                + Quoting.word(String.valueOf(next.show(name))) + "." + GroupDirectives.checkMemory(name, next, info);
+                + Quoting.word(String.valueOf(next.show(name))) + "."
+                + GroupDirectives.checkMemory(name, next, info, memoryShare);
         if (!Durability.guarantee(next).equals(Durability.guarantee(current))) {
             effect += " " + Durability.guarantee(next);
         }
@@ -176,6 +204,10 @@ record SettingsPlans(StoreVerticle server, NodeParts parts, NodeAccess access) {
     }
 
     private static @Nullable String valueOf(GroupMap.Image image, String directive) {
+        Sharding sharding = image.group().sharding();
+        if (sharding != null && directive.equals(Sharding.SHARDS)) {
+            return Integer.toString(sharding.shards());
+        }
         return directive.equals(Group.WRITE_QUORUM)
                 ? Objects.toString(image.view().writeQuorum(), null)
                 : image.group().settings().directives().get(directive);

@@ -51,7 +51,7 @@ class GroupDirectivesTest {
         String name = GroupDirectives.check(given);
         ServerConfig next = ServerConfig.of(directory, own).group().preview(Map.of(name, value));
         GroupDirectives.checkValue(name, next, INFO, THREE);
-        return GroupDirectives.checkMemory(name, next, INFO);
+        return GroupDirectives.checkMemory(name, next, INFO, 1);
     }
 
     @ParameterizedTest

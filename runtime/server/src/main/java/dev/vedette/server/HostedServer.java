@@ -19,8 +19,10 @@ import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.replication.role.ReplicationSettings;
+import dev.vedette.topology.local.ToVoter;
 import dev.vedette.wire.bus.NodeAddresses;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -33,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,7 @@ public final class HostedServer {
     private volatile @Nullable NotifySocket manager;
     private final OomScore oomScore;
     private final DataDirectoryHold dataDirectory;
+    private final Promise<Void> listening = Promise.promise();
     private volatile String warmUp = "off";
     private volatile @Nullable HttpServer monitoring;
 
@@ -155,7 +159,26 @@ public final class HostedServer {
                             : deploy(verticle));
                 })
                 .onSuccess(loaded -> ready())
-                .onFailure(failure -> dataDirectory.release());
+                .onFailure(failure -> {
+                    dataDirectory.release();
+                    listening.tryFail(failure);
+                });
+    }
+
+    /** Completes during {@link #start}, before the data is loaded. */
+    public Future<Void> listening() {
+        return listening.future();
+    }
+
+    /** Passes the CLUSTER commands for the voters to this function, on the server's event loop. For a server without a voter of its own. */
+    public void askVotersThrough(Function<ToVoter, Future<String>> voters) {
+        vertx.eventBus()
+                .<ToVoter>localConsumer(
+                        addresses.voter(),
+                        message -> voters.apply(message.body())
+                                .onComplete(
+                                        message::reply,
+                                        failure -> message.fail(0, String.valueOf(failure.getMessage()))));
     }
 
     private Future<String> deploy(VerticleBase verticle) {
@@ -170,8 +193,11 @@ public final class HostedServer {
         PidFile.create(PidFile.of(config), log);
         manager = NotifySocket.of(config.getString("supervised"), System.getenv(), log);
         adjustOomScore();
-        Banner.show(config, log);
+        if (!config.isShardOfNode()) {
+            Banner.show(config, log);
+        }
         log.log(Level.WARNING, "Server initialized");
+        listening.tryComplete();
     }
 
     /**
@@ -239,20 +265,23 @@ public final class HostedServer {
      * @return a future that fails if the data could not be saved, in which case the server keeps running
      */
     public Future<Void> shutdown(String signal) {
-        return store.shutdown(optionsFor(signal))
-                .compose(over -> parts.stopVoter())
-                .compose(stopped -> {
-                    List<Future<Void>> closing = new ArrayList<>();
-                    for (String deployment : deployments) {
-                        closing.add(vertx.undeploy(deployment));
-                    }
-                    deployments.clear();
-                    HttpServer port = monitoring;
-                    if (port != null) {
-                        closing.add(port.close());
-                    }
-                    return Future.join(closing).<Void>mapEmpty().onComplete(done -> ended());
-                });
+        return shutdown(optionsFor(signal));
+    }
+
+    /** Like {@link #shutdown(String)}, with the options of SHUTDOWN. */
+    public Future<Void> shutdown(Set<Shutdown.Option> options) {
+        return store.shutdown(options).compose(over -> parts.stopVoter()).compose(stopped -> {
+            List<Future<Void>> closing = new ArrayList<>();
+            for (String deployment : deployments) {
+                closing.add(vertx.undeploy(deployment));
+            }
+            deployments.clear();
+            HttpServer port = monitoring;
+            if (port != null) {
+                closing.add(port.close());
+            }
+            return Future.join(closing).<Void>mapEmpty().onComplete(done -> ended());
+        });
     }
 
     /**
@@ -289,6 +318,8 @@ public final class HostedServer {
             present.close();
         }
         PidFile.remove(PidFile.of(config), log);
-        log.log(Level.WARNING, "Redis is now ready to exit, bye bye...");
+        log.log(
+                Level.WARNING,
+                config.isShardOfNode() ? "The server has stopped" : "Redis is now ready to exit, bye bye...");
     }
 }

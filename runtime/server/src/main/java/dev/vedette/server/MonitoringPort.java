@@ -29,16 +29,21 @@ public final class MonitoringPort {
      * The parts of the endpoint that come from the rest of the process. Their futures may complete on any thread.
      *
      * @param info further lines of INFO
+     * @param servers the INFO of each server of a sharded node, by port
      * @param metrics further metrics in the Prometheus text format, with other names
      * @param checks further routes below {@code /health}; each returns the cause of a failure, or an empty string
      */
     public record Extras(
             Supplier<Future<String>> info,
+            Supplier<Future<Map<Integer, String>>> servers,
             Supplier<Future<Buffer>> metrics,
             Map<String, Supplier<Future<String>>> checks) {
 
-        public static final Extras NONE =
-                new Extras(() -> Future.succeededFuture(""), () -> Future.succeededFuture(Buffer.buffer()), Map.of());
+        public static final Extras NONE = new Extras(
+                () -> Future.succeededFuture(""),
+                () -> Future.succeededFuture(Map.of()),
+                () -> Future.succeededFuture(Buffer.buffer()),
+                Map.of());
     }
 
     private final Vertx vertx;
@@ -114,11 +119,16 @@ public final class MonitoringPort {
         if (text == null) {
             Future<String> own = source.get();
             Future<String> moreInfo = extras.info.get();
+            Future<Map<Integer, String>> servers = extras.servers.get();
             Future<Buffer> moreMetrics = extras.metrics.get();
             text = Future.fromCompletionStage(
-                            Future.all(own, moreInfo, moreMetrics).toCompletionStage(), vertx.getOrCreateContext())
+                            Future.all(own, moreInfo, servers, moreMetrics).toCompletionStage(),
+                            vertx.getOrCreateContext())
                     .compose(_ -> vertx.executeBlocking(
-                            () -> InfoMetrics.text(own.result() + moreInfo.result(), System.currentTimeMillis())
+                            () -> InfoMetrics.text(
+                                            own.result() + moreInfo.result(),
+                                            servers.result(),
+                                            System.currentTimeMillis())
                                     .appendBuffer(moreMetrics.result()),
                             false));
             pending = text;

@@ -3,7 +3,7 @@ package dev.vedette.sentinel.quorum;
 import java.lang.management.ManagementFactory;
 
 /** Estimates the longest time for which this JVM may stop, although its host works. */
-final class ExpectedPause {
+public final class ExpectedPause {
     /** A full GC of small objects, on two cores. */
     private static final long MS_PER_HEAP_MB = 2;
 
@@ -15,7 +15,7 @@ final class ExpectedPause {
     private long millis;
     private long validUntilMs = Long.MIN_VALUE;
 
-    long millis(long nowMs) {
+    public long millis(long nowMs) {
         if (nowMs >= validUntilMs) {
             validUntilMs = nowMs + VALID_MS;
             millis = estimate();

@@ -8,6 +8,8 @@ import dev.vedette.controller.group.GroupPeers;
 import dev.vedette.controller.group.LostHosts;
 import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.controller.group.QuorumStatus;
+import dev.vedette.controller.hosts.Host;
+import dev.vedette.controller.hosts.ShardedGroupMode;
 import dev.vedette.info.InfoFields;
 import dev.vedette.net.HostPort;
 import dev.vedette.sentinel.control.BusCarrier;
@@ -33,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +57,7 @@ public final class QuorumGroups {
     private Future<?> removals = Future.succeededFuture();
 
     private @Nullable PeerChannel channel;
+    private @Nullable HostVoter hostVoter;
     private @Nullable Bus bus;
     private boolean closed;
 
@@ -146,6 +150,9 @@ public final class QuorumGroups {
 
     /** Handles another sentinel's request from either carrier. */
     public Future<Buffer> receive(String topic, Buffer body) {
+        if (hostVoter != null) {
+            return hostVoter.receive(topic, body);
+        }
         String name = topic.substring(topic.indexOf(':') + 1);
         Master master = environment.state().get().masters().get(name);
         if (master == null) {
@@ -196,6 +203,23 @@ public final class QuorumGroups {
         return map;
     }
 
+    /** Starts the voter of a sharded node. {@code serverLogin} returns the AUTH command for the servers, or an empty list. */
+    public ShardedGroupMode host(Host host, GroupMap.Subscriber node, Supplier<List<String>> serverLogin) {
+        hostVoter = new HostVoter(
+                environment,
+                directoryOf(environment.directory(), host.settings().name()),
+                channel(),
+                host,
+                node,
+                serverLogin);
+        return hostVoter.mode;
+    }
+
+    /** Returns true in a sharded node that is not {@linkplain ShardedGroupMode#isCalm calm}. */
+    public boolean isHostBusy() {
+        return hostVoter != null && !hostVoter.mode.isCalm();
+    }
+
     /** Returns the file with a master's maps, in the directory of a sentinel. */
     public static Path mapFile(Path directory, String name) {
         return directoryOf(directory, name).resolve(QuorumGroup.FILE);
@@ -203,8 +227,10 @@ public final class QuorumGroups {
 
     /** Passes on the leadership of every Raft group that this sentinel leads. */
     public Future<Void> resign() {
-        return Future.all(groups.values().stream().map(QuorumGroup::resign).toList())
-                .mapEmpty();
+        return hostVoter != null
+                ? hostVoter.resign()
+                : Future.all(groups.values().stream().map(QuorumGroup::resign).toList())
+                        .mapEmpty();
     }
 
     /** Runs SENTINEL QUORUM RECOVER-VOTERS. */
@@ -237,7 +263,7 @@ public final class QuorumGroups {
 
     // ------------------------------------------------------------------ lifecycle
 
-    private QuorumGroup groupOf(Master master) {
+    private PeerChannel channel() {
         if (channel == null) {
             channel = new PeerChannel(
                     environment.context().owner(),
@@ -246,7 +272,11 @@ public final class QuorumGroups {
                     () -> environment.credentials().handshake(ANY_PEER, "voter"));
             connectBus();
         }
-        PeerChannel shared = Objects.requireNonNull(channel);
+        return Objects.requireNonNull(channel);
+    }
+
+    private QuorumGroup groupOf(Master master) {
+        PeerChannel shared = channel();
         return groups.computeIfAbsent(
                 master.name(),
                 name -> new QuorumGroup(environment, master, directoryOf(environment.directory(), name), shared));
@@ -278,6 +308,7 @@ public final class QuorumGroups {
             closing.add(group.close());
         }
         groups.clear();
+        Optional.ofNullable(hostVoter).ifPresent(voter -> closing.add(voter.close()));
         return Future.join(closing)
                 .otherwiseEmpty()
                 .<Void>mapEmpty()

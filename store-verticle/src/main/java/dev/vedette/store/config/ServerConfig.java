@@ -18,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -151,6 +153,54 @@ public final class ServerConfig {
         copy.sentinel = sentinel;
         copy.savePointsRead = savePointsRead;
         return copy;
+    }
+
+    /**
+     * Returns the configuration of one of a sharded node's servers. It has no file, and leaves the ports and files of the whole process to the node.
+     *
+     * @param portOffset is added to each port that is in use
+     */
+    @ApiStatus.Internal
+    public ServerConfig forShard(Path directory, int portOffset) {
+        ServerConfig shard = copy();
+        shard.file = null;
+        shard.enforcesRequirepass = enforcesRequirepass;
+        shard.nodeHost = nodeHost;
+        Stream.concat(
+                        Stream.of("aclfile", "logfile"),
+                        TlsSettings.DIRECTIVES.stream().filter(name -> name.matches(".*-(file|dir)")))
+                .filter(name -> !getString(name).isEmpty())
+                .forEach(name -> shard.assign(name, BytePath.text(getPath(name))));
+        shard.values.put(directive("dir"), directory);
+        for (String port : List.of("port", "tls-port")) {
+            shard.assign(port, Integer.toString(getInt(port) == 0 ? 0 : getInt(port) + portOffset));
+        }
+        for (String name : List.of(
+                "pidfile",
+                "unixsocket",
+                "metrics-port",
+                "supervised",
+                "daemonize",
+                "cluster-config-file",
+                "cluster-announce-port",
+                "cluster-announce-tls-port",
+                "cluster-announce-bus-port",
+                "replicaof")) {
+            shard.values.put(directive(name), directive(name).defaultValue());
+        }
+        boolean tls = getBool("tls-replication");
+        shard.assign("cluster-enabled", "yes");
+        shard.assign("cluster-announce-ip", Objects.requireNonNull(nodeHost));
+        shard.assign("cluster-port", Integer.toString(shard.getInt(tls ? "tls-port" : "port")));
+        shard.assign("tls-cluster", tls ? "yes" : "no");
+        shard.changeDefault("cluster-require-full-coverage", "no");
+        return shard;
+    }
+
+    /** Returns true for a server of a sharded node. Its host votes for it, and the voters decide on its place and its slots. */
+    @ApiStatus.Internal
+    public boolean isShardOfNode() {
+        return runsInNode() && getBool("cluster-enabled");
     }
 
     /** Parses the configuration file again, as a restart without command-line options would. */

@@ -1,6 +1,7 @@
 package dev.vedette.store.sharding;
 
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.client.ShardedGroups;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.change.ReplicationState;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The node's current {@link SlotLayout}, whether the cluster is up, and how nodes are presented to clients. */
 public final class ClusterState {
+
+    public static final String PLACED_BY_VOTERS =
+            "ERR This group of nodes places its servers and slots itself. Use 'vedette group set shards' or 'vedette group remove'";
 
     /** Voters and replicas report about once a second, so a shorter silence proves nothing. */
     private static final long SILENCE_MILLIS_MIN = 2000;
@@ -175,6 +179,7 @@ public final class ClusterState {
         fields.put("cluster_joined", hasJoined() ? 1 : 0);
 
         fields.put("cluster_feature_level", map.featureLevel());
+        Optional.ofNullable(map.group()).ifPresent(group -> fields.put(ShardedGroups.INFO_FIELD, group.id()));
         Optional.ofNullable(failure()).ifPresent(reason -> fields.put("cluster_state_reason", reason));
 
         return fields;
@@ -194,6 +199,10 @@ public final class ClusterState {
     }
 
     // ------------------------------------------------------------------ directives
+
+    public boolean isShardOfNode() {
+        return config.isShardOfNode();
+    }
 
     long nodeTimeoutMillis() {
         return config.getLong("cluster-node-timeout");

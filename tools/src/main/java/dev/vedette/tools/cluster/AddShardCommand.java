@@ -7,6 +7,7 @@ import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.topology.Rebalancing;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
+import dev.vedette.topology.Rebalancing;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -52,8 +53,7 @@ final class Completion {
             List<List<Endpoint>> shards, Map<Endpoint, Integer> ownedSlots, BitSet unassigned) {
         List<Placement.Group> groups = new ArrayList<>();
         for (List<Endpoint> shard : shards) {
-            int share = Placement.boundary(groups.size() + 1, shards.size())
-                    - Placement.boundary(groups.size(), shards.size());
+            int share = Rebalancing.firstSlots(groups.size(), shards.size()).size();
             BitSet slots = new BitSet();
             unassigned.stream()
                     .limit(Math.max(0, share - ownedSlots.getOrDefault(shard.getFirst(), 0)))

@@ -1,6 +1,7 @@
 package dev.vedette.tools.cluster;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.topology.Rebalancing;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,13 +64,8 @@ final class Placement {
                 placement.shards.get(shard).stream()
                         .filter(node -> !node.equals(master))
                         .toList(),
-                SlotSet.of(boundary(shard, count), boundary(shard + 1, count) - 1))));
+                Rebalancing.firstSlots(shard, count))));
         return groups;
-    }
-
-    /** Rounds as redis-cli does, so that three shards get the familiar 0-5460, 5461-10922 and 10923-16383. */
-    static int boundary(int shard, int count) {
-        return (int) Math.round((double) shard * SlotSet.SLOTS / count);
     }
 
     /** Deals the nodes to the shards in turn, domain by domain, so that one domain's nodes go to different shards. */

@@ -4,6 +4,7 @@ import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.topology.Rebalancing;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -10,6 +10,7 @@ import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.topology.Rebalancing;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.topology.Rebalancing;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,6 +10,7 @@ import dev.vedette.tools.servers.FunctionLibraries;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.servers.StableCluster;
+import dev.vedette.topology.Rebalancing;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;

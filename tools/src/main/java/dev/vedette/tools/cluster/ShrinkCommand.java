@@ -8,6 +8,7 @@ import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.servers.Layout;
 import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.topology.Rebalancing;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.vedette.client.topology.Member;
 import dev.vedette.tools.command.Table;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.servers.Layout;
+import dev.vedette.topology.Rebalancing;
 import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -54,21 +54,27 @@ public final class GroupCommand {
         }
     }
 
-    @Command(name = "remove", description = "Removes a host. A running node hands over its roles and stops.")
+    @Command(
+            name = "remove",
+            description =
+                    "Removes a host. A running node hands over its roles, and in a sharded group its copies, and stops.")
     static final class Remove extends NodeRequest.Change {
 
         @Parameters(paramLabel = "HOST", description = "The host, as 'vedette group show' lists it.")
         private String host = "";
 
+        @Option(names = "--cancel", description = "Keep a host that a sharded group is still draining.")
+        private boolean cancel;
+
         @Override
         List<String> request() {
-            return List.of("REMOVE", host);
+            return List.of(cancel ? "KEEP" : "REMOVE", host);
         }
 
         @Override
         @Nullable
         String waitsFor() {
-            return isDryRun()
+            return isDryRun() || cancel
                     ? null
                     : "the group gets its other servers in sync, and then stops and forgets " + host
                             + ". That can take 45 s.";
@@ -146,10 +152,13 @@ public final class GroupCommand {
         }
     }
 
-    @Command(name = "set", description = "Sets a directive. It overrides each host's file and command line.")
+    @Command(
+            name = "set",
+            description =
+                    "Sets a directive, which overrides each host's file and command line, or the number of shards.")
     static final class SetDirective extends NodeRequest.Change {
 
-        @Parameters(index = "0", paramLabel = "DIRECTIVE", description = "A directive of CONFIG SET.")
+        @Parameters(index = "0", paramLabel = "DIRECTIVE", description = "A directive of CONFIG SET, or 'shards'.")
         private String name = "";
 
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "VALUE", description = "Its value.")

@@ -99,7 +99,7 @@ abstract class NodeRequest extends Tool {
         try (Connector connector = new Connector(connection, true)) {
             BlockingConnection opened = connector.openSentinel(nodes);
             Endpoint first = opened.endpoint();
-            if (waitsFor() != null) {
+            if (waitsFor() != null && !PendingChange.isSharded(opened)) {
                 err().println(ServerConnections.WAITING + waitsFor());
             }
             Reply reply = call(opened, command);
@@ -111,6 +111,11 @@ abstract class NodeRequest extends Tool {
             }
             if (reply instanceof Reply.Error(String error)) {
                 throw failure(first, error);
+            }
+            PendingChange pending = PendingChange.of(reply, first);
+            if (pending != null) {
+                out.println(pending.await(connector, err()));
+                return 0;
             }
             (reply instanceof Reply.Array(List<Reply> lines) ? lines : List.of(reply))
                     .forEach(line -> out.println(line.text()));

@@ -180,6 +180,7 @@ public final class ControlAgent {
     }
 
     private void mapAccepted(ClusterMap map) {
+
         lineage.mapAccepted(state());
         observeEpoch(store.condition().linked());
         promises.mapAccepted(map);
@@ -255,7 +256,8 @@ public final class ControlAgent {
 
     /** Returns the zones of the cluster's nodes, as the Raft leader last sent them. */
     public Zones zones() {
-        return zones;
+        ClusterMap map = map();
+        return map != null && map.isShardedGroup() ? Zones.ofHosts(map) : zones;
     }
 
     public void setZones(Zones next) {

@@ -76,6 +76,11 @@ final class CopyKeeper {
         return copyId;
     }
 
+    /** Returns true if the data would still be this copy after a crash. */
+    boolean isClaimed() {
+        return claimed != null;
+    }
+
     boolean hasSuccession() {
         return succession;
     }

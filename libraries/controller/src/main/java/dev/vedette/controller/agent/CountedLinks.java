@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A master's replica links whose acknowledgements count, by client id. */
@@ -104,6 +105,15 @@ public final class CountedLinks {
         if (copy != null) {
             stopAwaiting(copy);
         }
+    }
+
+    /** Stops counting the replicas that a sharded group has removed. The master would otherwise add one that is still connected to the set again. */
+    void forgetRemoved(ClusterMap map) {
+        new TreeMap<>(copies).forEach((clientId, copy) -> {
+            if (map.isShardedGroup() && !map.nodes().containsKey(copy.nodeId())) {
+                closed(clientId);
+            }
+        });
     }
 
     private void stopAwaiting(Copy copy) {

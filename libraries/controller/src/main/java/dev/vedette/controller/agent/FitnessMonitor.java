@@ -16,6 +16,7 @@ final class FitnessMonitor {
     private static final long WORKLOAD_RISK_MS = 600_000;
 
     private static final long SLOW_FSYNC_MS = 500;
+    private static final long REDIRECTING_MS = 2000;
 
     private final Store store;
     private final Map<Impairment, Long> riskUntilMs = new EnumMap<>(Impairment.class);
@@ -26,6 +27,9 @@ final class FitnessMonitor {
     private boolean impairedAsMaster;
     private long fsyncDueOffset;
     private long fsyncDueSinceMs;
+    private long redirections;
+    private long redirectedMs;
+    private boolean redirecting;
 
     FitnessMonitor(Store store) {
         this.store = store;
@@ -56,6 +60,7 @@ final class FitnessMonitor {
         impairment = current;
         impairedAsMaster = master && current != null;
         sampleFsync(nowMs, heldOffset);
+        sampleRedirections(nowMs);
         store.resources().shortages().forEach(shortage -> noteRisk(shortage, nowMs + RECOVERY_MS));
         riskUntilMs.values().removeIf(untilMs -> untilMs < nowMs);
     }
@@ -69,18 +74,27 @@ final class FitnessMonitor {
         }
     }
 
+    private void sampleRedirections(long nowMs) {
+        long count = store.resources().redirections();
+        redirectedMs = count > redirections ? nowMs : redirectedMs;
+        redirections = count;
+        redirecting = count > 0 && nowMs - redirectedMs < REDIRECTING_MS;
+    }
+
     private void noteRisk(Impairment risk, long untilMs) {
         riskUntilMs.merge(risk, untilMs, Math::max);
     }
 
     /** @param whole false to leave out the time, which changes constantly */
-    Fitness report(boolean whole, List<Copy> slowReplicas) {
+    Fitness report(boolean whole, List<Copy> slowReplicas, boolean unclaimed) {
         return new Fitness(
                 impairment,
                 whole ? impairedMs : 0,
                 impairedAtOffset,
                 List.copyOf(riskUntilMs.keySet()),
                 store.isQuorumMember(),
-                slowReplicas);
+                slowReplicas,
+                unclaimed,
+                redirecting);
     }
 }

@@ -134,6 +134,9 @@ final class QuorumDriver {
 
     /** Applies an event. One that can change the role must not be applied while a script runs. */
     void step(QuorumEvent event) {
+        if (event instanceof QuorumEvent.MapReceived(ClusterMap next) && state.accepts(next)) {
+            links.forgetRemoved(next);
+        }
         QuorumState before = state;
         Mark end = new Mark(store.offset(), replies.requestedConfirmation());
         QuorumRules.Step step = QuorumRules.step(before, event, platform.nowMs(), end, store.replicaLimits());

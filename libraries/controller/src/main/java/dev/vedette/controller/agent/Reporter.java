@@ -100,7 +100,8 @@ final class Reporter {
                 condition.autoRecover(),
                 driver.copies.claimedIds(),
                 lineage.report(condition.linked() || state.role() instanceof Role.Leading),
-                driver.fitness.report(whole, state.leadership().slowReplicas()),
+                driver.fitness.report(
+                        whole, state.leadership().slowReplicas(), store.wantsFsync() && !driver.copies.isClaimed()),
                 condition.zone().isEmpty() ? null : condition.zone(),
                 zonesDigest);
     }

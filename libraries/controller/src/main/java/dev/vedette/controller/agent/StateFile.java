@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param fence the lowest generation whose maps the node accepts
  * @param lineage null in a file from a version that did not record it
  */
-record StateFile(
+public record StateFile(
         int format,
         String nodeId,
         @Nullable ClusterMap map,
@@ -27,8 +27,23 @@ record StateFile(
     static final int FORMAT = 1;
     private static final Pattern REDIS_NODE_LINE = Pattern.compile("\\s*\\p{XDigit}{40} \\S*:\\d+");
 
+    /** Returns the contents with which a server of a sharded group first starts. */
+    public static String initial(String nodeId, ClusterMap map) {
+        return MapJson.write(new StateFile(FORMAT, nodeId, map, null, 0, null)) + "\n";
+    }
+
+    /** Returns true if this map has removed the file's server. A map that is older than the file, or follows a recovery, proves nothing. */
+    public boolean isRemovedBy(ClusterMap later) {
+        return map != null
+                && map.clusterId().equals(later.clusterId())
+                && map.version() < later.version()
+                && map.generation() == later.generation()
+                && fence <= later.generation()
+                && !later.nodes().containsKey(nodeId);
+    }
+
     /** Reads the file, or returns the state of a new node. The exception's message is a complete log line. */
-    static StateFile read(Platform platform, Path path, boolean sharded) throws IOException {
+    public static StateFile read(Platform platform, Path path, boolean sharded) throws IOException {
         String text = null;
         String reason;
         try {

@@ -122,6 +122,9 @@ public interface Store {
 
         /** Returns true, for a bounded time after a load, while searches would have to wait. */
         boolean isLoadingIndexes();
+
+        /** Returns the number of MOVED replies of a sharded node's server, and 0 for any other. */
+        long redirections();
     }
 
     Resources resources();
@@ -160,6 +163,9 @@ public interface Store {
 
     /** Returns the last fsynced offset, or -1. */
     long fsyncedOffset();
+
+    /** Returns true if the configuration asks for an fsync of each write. */
+    boolean wantsFsync();
 
     /** Returns true while {@code appendfsync always} is in force and the AOF works. */
     boolean fsyncsEveryWrite();

@@ -13,9 +13,9 @@ import java.util.Objects;
  *
  * @param address the address that this sentinel last announced, or empty
  */
-record GroupFile(String address, KnownMaps maps) {
+public record GroupFile(String address, KnownMaps maps) {
     /** An unreadable file counts as empty, because the nodes and the other sentinels have the maps too. */
-    static GroupFile read(Platform platform, Path path) {
+    public static GroupFile read(Platform platform, Path path) {
         try {
             String text = platform.disk().read(path);
             if (text != null) {
@@ -38,7 +38,7 @@ record GroupFile(String address, KnownMaps maps) {
         }
     }
 
-    void write(Disk disk, Path path) throws IOException {
+    public void write(Disk disk, Path path) throws IOException {
         disk.createDirectories(Objects.requireNonNull(path.getParent()));
         disk.replace(path, MapJson.write(this) + "\n");
     }

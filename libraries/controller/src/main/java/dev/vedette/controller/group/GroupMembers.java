@@ -150,7 +150,7 @@ final class GroupMembers implements GroupMap {
         if (adopted != null) {
             statuses()
                     .forEach(status ->
-                            Optional.ofNullable(admission(status, map, adopted)).ifPresent(changes::add));
+                            Optional.ofNullable(status.admission(map, adopted)).ifPresent(changes::add));
         } else if (node != null && map.featureLevel() >= FeatureLevel.GROUP) {
             changes.add(new MapChange.AdoptGroup(group(), map.definitions().entries()));
         }
@@ -164,18 +164,6 @@ final class GroupMembers implements GroupMap {
             }
         }
         return changes;
-    }
-
-    private static @Nullable MapChange admission(PeerStatus status, ClusterMap map, Group group) {
-        MemberStatus applicant = status.member();
-        boolean wanted = applicant != null
-                && status.follows().equals(map.clusterId())
-                && !applicant.member().equals(group.members().get(status.runId()))
-                && !group.removed().containsKey(status.runId());
-        return wanted
-                ? new MapChange.AdmitMember(
-                        status.runId(), Objects.requireNonNull(applicant).member())
-                : null;
     }
 
     /** Returns the removal of a voter whose host has been removed and has stopped, or null. */

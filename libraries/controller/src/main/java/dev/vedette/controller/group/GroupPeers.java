@@ -6,6 +6,7 @@ import dev.vedette.controller.Voter;
 import dev.vedette.net.HostPort;
 import dev.vedette.topology.Group;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -53,7 +54,7 @@ public final class GroupPeers {
      * @param listener receives each status that arrives
      * @param changed runs if that status is new
      */
-    GroupPeers(
+    public GroupPeers(
             Platform platform,
             Transport transport,
             String name,
@@ -78,7 +79,7 @@ public final class GroupPeers {
     }
 
     /** Returns the statuses of the reachable sentinels. */
-    List<PeerStatus> statuses() {
+    public List<PeerStatus> statuses() {
         byRunId.values().removeIf(received -> platform.nowMs() - received.atMs > FRESH_MS);
         return byRunId.values().stream()
                 .map(received -> received.message.status)
@@ -101,11 +102,17 @@ public final class GroupPeers {
         }
     }
 
-    /** Sends this sentinel's status to each peer that is due, and to all of them if it has changed. */
+    /** Publishes to all known sentinels. */
     void publish(PeerStatus status, List<String> sentinels, List<Voter> voters) {
         Set<String> targets = new LinkedHashSet<>(sentinels);
         voters.forEach(voter -> targets.add(voter.address()));
         statuses().forEach(peer -> targets.add(peer.address()));
+        publishTo(status, targets);
+    }
+
+    /** Sends this process's status to each address that is due, and to all of them if it has changed. */
+    public void publishTo(PeerStatus status, Collection<String> addresses) {
+        Set<String> targets = new LinkedHashSet<>(addresses);
         targets.remove(status.address());
         dueMsByAddress.keySet().retainAll(targets);
         if (own == null || !own.status.equals(status)) {

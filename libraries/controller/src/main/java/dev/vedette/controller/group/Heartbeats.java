@@ -4,6 +4,8 @@ import dev.vedette.controller.Platform;
 import dev.vedette.controller.Transport;
 import dev.vedette.controller.Transport.Empty;
 import dev.vedette.controller.Transport.Topic;
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The request and the reply each name their sender's {@link PeerStatus}, so an unchanged status needs no messages of its own.
  */
-final class Heartbeats {
+public final class Heartbeats {
     record Request(boolean resting, GroupPeers.@Nullable Version status) {}
 
     /** @param expectedPauseMs see {@link Monitor#expectedPauseMs} */
@@ -60,7 +62,7 @@ final class Heartbeats {
     private boolean resting;
 
     /** @param changed runs when a host is lost, has exited or has returned */
-    Heartbeats(
+    public Heartbeats(
             Platform platform,
             Transport transport,
             String name,
@@ -90,7 +92,7 @@ final class Heartbeats {
     }
 
     /** Watches exactly the voters at these addresses. A change of the period applies from the next heartbeat. */
-    void watch(Set<String> addresses, boolean groupRests) {
+    public void watch(Set<String> addresses, boolean groupRests) {
         resting = groupRests;
         for (Host host : List.copyOf(hosts.values())) {
             if (!addresses.contains(host.address)) {
@@ -111,9 +113,15 @@ final class Heartbeats {
     }
 
     /** Returns for how long a lost host had been unresponsive when it was declared lost, or 0 if it is not lost. */
-    long lostAfterMs(@Nullable String address) {
+    public long lostAfterMs(@Nullable String address) {
         Host host = hosts.get(address);
         return host != null && host.lost ? periodMs(host.slow) + host.delayMs : 0;
+    }
+
+    /** Returns the Raft term whose leader is lost or has exited, or 0. */
+    public long lostTerm(VoterStatus raft) {
+        Voter leader = raft.leader();
+        return leader != null && (hasExited(leader.address()) || lostAfterMs(leader.address()) > 0) ? raft.term() : 0;
     }
 
     /** Returns true if the voter has sent heartbeats, and its port now refuses connections. */

@@ -2,7 +2,6 @@ package dev.vedette.controller.group;
 
 import dev.vedette.controller.Transport;
 import dev.vedette.controller.Voter;
-import dev.vedette.controller.VoterStatus;
 import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.NodeLinks;
 import dev.vedette.topology.ClusterMap;
@@ -85,10 +84,6 @@ public final class LostHosts {
 
     /** Returns the Raft term whose leader is lost, or 0. */
     long lostTerm() {
-        VoterStatus raft = controller.log.status();
-        Voter leader = raft.leader();
-        boolean lost = leader != null
-                && (heartbeats.hasExited(leader.address()) || heartbeats.lostAfterMs(leader.address()) > 0);
-        return lost ? raft.term() : 0;
+        return heartbeats.lostTerm(controller.log.status());
     }
 }

@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides how the Raft leader changes the voters. It adds them, replaces them and spreads them over zones; only an operator lowers their number. */
-final class MembershipRules {
+public final class MembershipRules {
 
     /** Further sentinels monitor the master and follow the map, but do not vote. */
-    static final int MAX_VOTERS = 5;
+    public static final int MAX_VOTERS = 5;
 
     private MembershipRules() {}
 
     /** Returns the next change, or null. A spare replaces the voter whose address it has taken. */
-    static Mode.@Nullable VoterChange next(
+    public static Mode.@Nullable VoterChange next(
             String clusterId, List<Voter> voters, PeerStatus self, List<PeerStatus> peers, Set<String> skipped) {
         List<PeerStatus> spares = new ArrayList<>();
         for (PeerStatus peer : peers) {
@@ -71,7 +71,7 @@ final class MembershipRules {
     }
 
     /** Returns true if this sentinel or a reachable peer votes under this id, at whichever address. */
-    static boolean isRunning(Voter voter, PeerStatus self, List<PeerStatus> peers) {
+    public static boolean isRunning(Voter voter, PeerStatus self, List<PeerStatus> peers) {
         return self.voterId().equals(voter.id())
                 || peers.stream().anyMatch(peer -> peer.voterId().equals(voter.id()));
     }

@@ -1,6 +1,9 @@
 package dev.vedette.controller.group;
 
+import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
+import dev.vedette.topology.Group;
+import dev.vedette.topology.MapChange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,5 +46,15 @@ public record PeerStatus(
         return votesIn.equals(clusterId)
                 || follows.equals(clusterId)
                 || (accepted != null && accepted.clusterId().equals(clusterId));
+    }
+
+    /** Returns the change that enters this node in the group or updates its entry, or null if none is due. */
+    public @Nullable MapChange admission(ClusterMap map, Group group) {
+        return member != null
+                        && follows.equals(map.clusterId())
+                        && !member.member().equals(group.members().get(runId))
+                        && !group.removed().containsKey(runId)
+                ? new MapChange.AdmitMember(runId, member.member())
+                : null;
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.controller.group;
 
+import dev.vedette.controller.Log;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.controller.voter.Controller;
 import dev.vedette.topology.ClusterMap;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a node's failover from waiting for a Raft election: moves the leader off the master's host, and replaces a lost leader at once. */
-final class RaftLeadership {
+public final class RaftLeadership {
     /** A new leader may have taken over from a node that is stopping, and must not give the leadership back to it. */
     private static final long MIN_TERM_MS = 2000;
 
@@ -35,21 +36,22 @@ final class RaftLeadership {
             transferDueMs = controller.platform.nowMs() + MIN_TERM_MS;
         }
         if (self.lostTerm() != 0) {
-            campaignIfFirst(raft, self, masterHost);
+            campaignIfFirst(controller.log, self, mode.peers(), masterHost);
         } else if (self.leading() && self.address().equals(masterHost)) {
             moveOffMaster(raft, map);
         }
     }
 
     /** The majority's agreement takes the place of a pre-vote. Only one of those voters campaigns, because two would split the vote. */
-    private void campaignIfFirst(VoterStatus raft, PeerStatus self, @Nullable String masterHost) {
-        List<PeerStatus> agreeing = Stream.concat(Stream.of(self), mode.peers().stream())
+    public static void campaignIfFirst(Log log, PeerStatus self, List<PeerStatus> peers, @Nullable String masterHost) {
+        VoterStatus raft = log.status();
+        List<PeerStatus> agreeing = Stream.concat(Stream.of(self), peers.stream())
                 .filter(peer -> peer.lostTerm() == raft.term() && raft.hasVoter(peer.voterId()))
                 .sorted(Comparator.comparing((PeerStatus peer) -> peer.address().equals(masterHost))
                         .thenComparing(PeerStatus::voterId))
                 .toList();
         if (2 * agreeing.size() > raft.voters().size() && agreeing.getFirst().equals(self)) {
-            controller.log.campaign(raft.term());
+            log.campaign(raft.term());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.controller.node;
 
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,10 @@ public record DirectoryOwner(
         } else if (Group.differ(groupId, stored.id())) {
             return owner + ", but the map of group " + stored.id() + ". Start with an empty directory.";
         }
+        if (!isSharded() && node.durability().containsKey(Sharding.SHARDS)) {
+            return owner
+                    + ", which is not sharded. Omit --shards. To move its data, found a sharded group in new directories, and use 'vedette import'.";
+        }
         Set<String> known = new HashSet<>(peers);
         known.addAll(stored.hostsEver());
         known.remove(self);
@@ -54,6 +59,10 @@ public record DirectoryOwner(
                 ? owner + ", but --peers lists no other host of that group: " + String.join(", ", new TreeSet<>(known))
                         + ". Correct --peers." + FOR_A_COPY
                 : null;
+    }
+
+    public boolean isSharded() {
+        return durability.containsKey(Sharding.SHARDS);
     }
 
     /** Returns the owner after a start with these peers, or after the group has changed. */
@@ -64,7 +73,7 @@ public record DirectoryOwner(
                 host,
                 newPeers,
                 durability,
-                founded,
+                founded || (group.sharding() != null && !group.members().isEmpty()),
                 removed || group.removed().containsKey(memberId));
     }
 }

@@ -90,8 +90,8 @@ public final class GroupFollower implements GroupMap.Subscriber {
     }
 
     /** Subscribes to the voter, and returns it. */
-    public GroupMap follow(Function<GroupMap.Subscriber, GroupMap> subscribe) {
-        GroupMap subscribed = subscribe.apply(this);
+    public <T extends GroupMap> T follow(Function<GroupMap.Subscriber, T> subscribe) {
+        T subscribed = subscribe.apply(this);
         map = subscribed;
         return subscribed;
     }

@@ -2,6 +2,7 @@ package dev.vedette.controller.node;
 
 import dev.vedette.controller.group.GroupView;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,16 @@ public record Hello(
     @Nullable
     String server() {
         return configuration.member.server();
+    }
+
+    /** Returns the number of shards with which its group was founded, or is to be, or null. */
+    @Nullable
+    String shards() {
+        return configuration.durability.get(Sharding.SHARDS);
+    }
+
+    boolean isSharded() {
+        return shards() != null;
     }
 
     boolean isWitness() {

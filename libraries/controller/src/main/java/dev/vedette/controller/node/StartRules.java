@@ -3,6 +3,7 @@ package dev.vedette.controller.node;
 import dev.vedette.controller.group.GroupView;
 import dev.vedette.net.HostPort;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
 import dev.vedette.topology.WriteQuorum;
 import java.util.Comparator;
 import java.util.List;
@@ -152,6 +153,14 @@ public record StartRules(Hello self, List<Hello> present, List<String> absent) {
         } else if (!present.stream().allMatch(self::sharesSecretWith)) {
             return otherSecret(hosts(peer -> !self.sharesSecretWith(peer)));
         }
+        if (!present.stream().allMatch(peer -> Objects.equals(peer.shards(), self.shards()))) {
+            return "The founders' --shards differ: " + each(present, peer -> Objects.toString(peer.shards(), "none"))
+                    + ". Start them all with the same.";
+        }
+        String sharding = self.isSharded() ? objectionToSharding(self.shards(), present) : null;
+        if (sharding != null) {
+            return sharding;
+        }
         Function<Hello, String> flags =
                 server -> new TreeMap<>(server.configuration().durability())
                         .entrySet().stream()
@@ -162,10 +171,32 @@ public record StartRules(Hello self, List<Hello> present, List<String> absent) {
                 : null;
     }
 
+    /** @param hosts the founders, or else this node alone */
+    private @Nullable String objectionToSharding(@Nullable String shards, List<Hello> hosts) {
+        String holders = hosts(peer -> hosts.contains(peer) && !peer.data().isEmpty());
+        if (hosts.stream().anyMatch(Hello::isWitness)) {
+            return "A sharded group has no witness, because each shard needs three hosts with data.";
+        } else if (!holders.isEmpty()) {
+            return "A sharded group starts empty, but " + holders
+                    + " has a dump or an AOF. Use an empty directory, and then 'vedette restore' or 'vedette import'.";
+        } else if (!self.configuration()
+                .durability()
+                .getOrDefault(Group.WRITE_QUORUM, "majority")
+                .equals("majority")) {
+            return "The write quorum of a sharded group is always 'majority'. Omit --write-quorum.";
+        }
+        return shards == null ? null : Sharding.objection(Sharding.parseCount(shards), hosts.size());
+    }
+
     private Step join(List<Hello> members) {
         String objection = objectionToJoining(members);
         if (objection != null) {
             return new Conflict(objection);
+        } else if (members.getFirst().isSharded()
+                && members.stream().noneMatch(Hello::founded)
+                && !members.getFirst().commandLine().equals(self.commandLine())) {
+            // This node would otherwise take itself for a founder.
+            return new Wait(hosts(members::contains) + " to found their group");
         }
         GroupView leading = latestEpoch();
         boolean covered = members.stream().anyMatch(member -> member.data().covers(self.data()));
@@ -209,6 +240,15 @@ public record StartRules(Hello self, List<Hello> present, List<String> absent) {
         } else if (!members.stream().allMatch(self::sharesSecretWith)) {
             return otherSecret(hosts);
         }
+        String sharding = newest.group().sharding() != null
+                ? objectionToSharding(null, List.of(self))
+                : self.isSharded()
+                        ? "The group of " + hosts
+                                + " is not sharded. Omit --shards, or found a new group and use 'vedette import'."
+                        : null;
+        if (sharding != null) {
+            return sharding;
+        }
         boolean resolves = Stream.concat(
                         members.stream().flatMap(member -> member.configuration().peers().stream()),
                         newest.group().hosts().stream())
@@ -240,6 +280,8 @@ public record StartRules(Hello self, List<Hello> present, List<String> absent) {
             return serve;
         } else if (newest.adopted() && !newest.group().members().containsKey(self.memberId())) {
             return new Wait("the group to admit this node, which needs a majority of its voters. See 'vedette status'");
+        } else if (own.group().sharding() != null) {
+            return own.hasMap() ? serve : new Wait("the group's map, which needs all founders or a member that has it");
         } else if (newest.hasMap()) {
             return serve; // the voters correct an outdated role before the server serves a key
         } else if (newest.writeQuorum() == null && members().stream().anyMatch(Hello::founded)) {

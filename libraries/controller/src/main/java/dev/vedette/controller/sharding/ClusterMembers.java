@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,34 +36,12 @@ final class ClusterMembers implements OperatorCommands.Members {
 
     record Fence(String clusterId, long generation) {}
 
-    /**
-     * The Raft group's state as its leader sees it.
-     *
-     * @param advice null unless an operator must act
-     * @param zoneWarning empty if there is none
-     * @param spreading true while the leader is changing the voters of a cluster that has zones
-     */
-    record Group(
-            String address,
-            long term,
-            List<String> voters,
-            List<String> unresponsive,
-            @Nullable String advice,
-            String zoneWarning,
-            boolean spreading) {
-        static Group withoutLeader(List<String> voters, @Nullable String advice) {
-            return new Group("", 0, voters, List.of(), advice, "", false);
-        }
-    }
-
-    private static final Topic<Query, Group> LEADER = new Topic<>("leader", Query.class, Group.class);
+    private static final Topic<Query, VoterSummary> LEADER = new Topic<>("leader", Query.class, VoterSummary.class);
     private static final Topic<Proposal, Verdict> PROPOSE = new Topic<>("propose", Proposal.class, Verdict.class);
     private static final Topic<Fence, NodeReport> FENCE = new Topic<>("fence", Fence.class, NodeReport.class);
     private static final Topic<Empty, ClusterMap> MAP = new Topic<>("map", Empty.class, ClusterMap.class);
     private static final Topic<Query, Empty> TAKE_OVER = new Topic<>("take-over", Query.class, Empty.class);
     private static final String FOLLOWER = "this voter is not the leader";
-    private static final String UNFINISHED_RECOVERY =
-            "A recovery of the voters has not finished. Repeat CLUSTER RECOVER-VOTERS";
     /** After this long without a leader, the advice is about the missing voters. */
     private static final long ELECTION_MS_MAX = 60_000;
 
@@ -112,7 +89,7 @@ final class ClusterMembers implements OperatorCommands.Members {
                 : Future.failedFuture("this node has no such part in cluster " + clusterId);
     }
 
-    private Future<Group> describe(String clusterId) {
+    private Future<VoterSummary> describe(String clusterId) {
         return require(node.log().map(), clusterId).compose(map -> {
             VoterStatus status = node.log().status();
             if (status.role() != VoterStatus.Role.LEADER) {
@@ -123,7 +100,7 @@ final class ClusterMembers implements OperatorCommands.Members {
                     .map(Voter::address)
                     .sorted()
                     .toList();
-            String advice = links.anyFenced(map) ? UNFINISHED_RECOVERY : null;
+            String advice = links.anyFenced(map) ? VoterSummary.UNFINISHED_RECOVERY : null;
             Map<String, String> running = new HashMap<>();
             for (String address : status.addresses()) {
                 NodeReport report = links.report(address);
@@ -135,16 +112,16 @@ final class ClusterMembers implements OperatorCommands.Members {
                     map, links.reports(), running, status.voters().size());
             boolean spreading = !node.agent().zones().equals(Zones.NONE)
                     && (voterChangeDue.test(map) || !map.voters().containsAll(status.addresses()));
-            return Future.succeededFuture(new Group(
+            return Future.succeededFuture(new VoterSummary(
                     node.address(), status.term(), status.addresses(), unresponsive, advice, warning, spreading));
         });
     }
 
     /** Finds the leader by querying all the voters in the map at once. */
-    private Future<Group> leader(ClusterMap map) {
-        Promise<Group> found = Promise.promise();
+    private Future<VoterSummary> leader(ClusterMap map) {
+        Promise<VoterSummary> found = Promise.promise();
         describe(map.clusterId()).onSuccess(found::tryComplete);
-        List<Future<Group>> replies = map.voters().stream()
+        List<Future<VoterSummary>> replies = map.voters().stream()
                 .map(voter -> transport
                         .request(voter, LEADER, new Query(map.clusterId()))
                         .onSuccess(found::tryComplete))
@@ -152,7 +129,7 @@ final class ClusterMembers implements OperatorCommands.Members {
         Future.join(replies).onComplete(_ -> {
             // A fenced node receives no newer list of voters, so there may be a leader that it cannot find.
             if (node.report().isFencedAgainst(map)) {
-                found.tryFail(UNFINISHED_RECOVERY);
+                found.tryFail(VoterSummary.UNFINISHED_RECOVERY);
                 return;
             }
             long running = replies.stream()
@@ -162,11 +139,7 @@ final class ClusterMembers implements OperatorCommands.Members {
             // This node's map may still list removed voters, so a majority of its list may be unable to elect.
             boolean electing = 2 * running > replies.size()
                     && (running == replies.size() || leaderlessMs.getAsLong() < ELECTION_MS_MAX);
-            found.tryFail(
-                    electing
-                            ? "The cluster's voters are electing a leader. If that takes long, raise voter-election-timeout"
-                            : "The cluster's voters have no leader. A majority of " + String.join(", ", map.voters())
-                                    + " must be running and reachable. If they are lost for good, run CLUSTER RECOVER-VOTERS");
+            found.tryFail(electing ? VoterSummary.ELECTING : VoterSummary.noMajority(map));
         });
         return found.future();
     }
@@ -175,30 +148,13 @@ final class ClusterMembers implements OperatorCommands.Members {
     Future<String> status() {
         ClusterMap map = node.map();
         if (map == null || node.isLone()) {
-            return Future.succeededFuture(format("lone", Group.withoutLeader(List.of(), null)));
+            return Future.succeededFuture(VoterSummary.withoutLeader(List.of(), null)
+                    .format("lone", node.log().status()));
         }
         return leader(map)
-                .map(group -> format("ok", group))
-                .otherwise(failure -> format("no-leader", Group.withoutLeader(map.voters(), failure.getMessage())));
-    }
-
-    private String format(String status, Group group) {
-        VoterStatus own = node.log().status();
-        List<String> lines = new ArrayList<>(List.of(
-                "status:" + status,
-                "role:" + own.role().name().toLowerCase(Locale.ROOT),
-                "leader:" + group.address,
-                "term:" + group.term,
-                "voters:" + String.join(" ", group.voters),
-                "unresponsive:" + String.join(" ", group.unresponsive)));
-        if (group.spreading) {
-            lines.add("spreading:1");
-        }
-        if (!group.zoneWarning.isEmpty()) {
-            lines.add("zone_warning:" + group.zoneWarning);
-        }
-        lines.add("error:" + Objects.toString(own.error(), Objects.toString(group.advice, "")));
-        return String.join("\r\n", lines) + "\r\n";
+                .map(group -> group.format("ok", node.log().status()))
+                .otherwise(failure -> VoterSummary.withoutLeader(map.voters(), failure.getMessage())
+                        .format("no-leader", node.log().status()));
     }
 
     @Override
@@ -213,7 +169,7 @@ final class ClusterMembers implements OperatorCommands.Members {
                 ? Future.failedFuture("This node is still loading its data")
                 : leader(map)
                         .compose(group ->
-                                transport.request(group.address, PROPOSE, new Proposal(map.clusterId(), change)));
+                                transport.request(group.address(), PROPOSE, new Proposal(map.clusterId(), change)));
     }
 
     @Override

@@ -8,10 +8,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One voter's opinion of each node: since when it has been unresponsive, or its process has been gone. */
-final class FailureDetector {
+public final class FailureDetector {
     private static final class Watch {
         long repliedMs;
         long presentMs;
@@ -20,22 +21,23 @@ final class FailureDetector {
     }
 
     private final NodeLinks links;
-    private final AddressBook addresses;
+    private final Function<String, @Nullable String> hints;
     private final Map<String, Watch> watches = new HashMap<>();
     private Map<String, Health> suspects = Map.of();
 
-    FailureDetector(NodeLinks links, AddressBook addresses) {
+    /** @param hints returns another address at which a node may be, by node id */
+    public FailureDetector(NodeLinks links, Function<String, @Nullable String> hints) {
         this.links = links;
-        this.addresses = addresses;
+        this.hints = hints;
     }
 
     /** Returns the nodes that this voter does not consider up. */
-    Map<String, Health> suspects() {
+    public Map<String, Health> suspects() {
         return suspects;
     }
 
     /** Reads the links, and returns the addresses to poll: those in the map, and the hints for nodes that do not reply there. */
-    Set<String> update(@Nullable ClusterMap map, Timing timing, long nowMs) {
+    public Set<String> update(@Nullable ClusterMap map, Timing timing, long nowMs) {
         Set<String> polled = new LinkedHashSet<>();
         suspects = new HashMap<>();
         if (map == null) {
@@ -45,7 +47,7 @@ final class FailureDetector {
         watches.keySet().retainAll(map.nodes().keySet());
         for (Node node : map.nodes().values()) {
             String address = node.endpoint().clusterAddress();
-            String hint = addresses.hint(node.id());
+            String hint = hints.apply(node.id());
             polled.add(address);
             if (hint != null && !repliesAt(address, node, map)) {
                 polled.add(hint);

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param agreed the nodes that a majority of the voters consider failed
  * @param ageMs returns for how long the leader has known a shard's version
  */
-record FailureRules(ClusterMap map, Map<String, Health> agreed, ToLongFunction<Shard> ageMs, Timing timing) {
+public record FailureRules(ClusterMap map, Map<String, Health> agreed, ToLongFunction<Shard> ageMs, Timing timing) {
     /** Returns the changes that are due, promotions first. */
-    List<MapChange> changes(List<PromotionRules> shards) {
+    public List<MapChange> changes(List<PromotionRules> shards) {
         List<MapChange> changes = new ArrayList<>();
         Map<String, PromotionRules> byId = new HashMap<>();
         for (PromotionRules rules : shards) {
@@ -46,7 +46,7 @@ record FailureRules(ClusterMap map, Map<String, Health> agreed, ToLongFunction<S
     }
 
     /** Returns the promotions that a follower proposes too, because the leader may be cut off from the replicas as their master is. */
-    List<MapChange> forBlockedMasters(List<PromotionRules> shards) {
+    public List<MapChange> forBlockedMasters(List<PromotionRules> shards) {
         return shards.stream()
                 .filter(this::isBlocked)
                 .flatMap(rules -> Stream.ofNullable(replace(rules, false)))

@@ -9,20 +9,17 @@ import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.Mode;
 import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.local.ToVoter;
 import io.vertx.core.Future;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -80,13 +77,13 @@ public final class ShardedMode implements Mode {
                 () -> node.nowMs() - polledMs);
         admission = new Admission(node, members);
         failover = new ManualFailover(node, members);
-        detector = new FailureDetector(controller.nodes, addresses);
-        suspicions = new Suspicions(node, controller::schedule);
+        detector = new FailureDetector(controller.nodes, addresses::hint);
+        suspicions = new Suspicions(controller, transport, detector::suspects);
         zones = new ZoneDirectory(node, controller.nodes);
         rejoin = new Rejoin(node, this::meet);
         log.setAddress(node.address());
         Introduction.serve(node);
-        transport.serve(Suspicions.TOPIC, (_, _) -> Future.succeededFuture(new Suspicions.View(detector.suspects())));
+
         agent.onMap(_ -> process.after(0, () -> agent.store().betweenScripts(failover::onMap)));
     }
 
@@ -110,7 +107,7 @@ public final class ShardedMode implements Mode {
             case ToVoter.RaiseFeatureLevel _ when map != null -> members.commands.raiseFeatureLevel(map);
             case ToVoter.RecoverShard recover ->
                 map != null && shard != null
-                        ? recoverShard(map, shard, recover)
+                        ? members.commands.recoverShard(map, shard, recover)
                         : Future.failedFuture(
                                 "This shard has no write quorum. To change its master, use CLUSTER FAILOVER FORCE");
             case ToVoter.RecoverVoters _, ToVoter.RaiseFeatureLevel _ ->
@@ -120,18 +117,6 @@ public final class ShardedMode implements Mode {
 
     private Future<String> meet(String address) {
         return new Meeting(node, admission, addresses, address).start();
-    }
-
-    private Future<String> recoverShard(ClusterMap map, Shard shard, ToVoter.RecoverShard request) {
-        Predicate<NodeReport> choice = request.host() == null ? null : copy -> isNamed(copy.endpoint(), request);
-        return request.dryRun()
-                ? members.commands.previewRecovery(map, shard, choice, request.force())
-                : members.commands.recoverShard(map, shard, choice, request.force());
-    }
-
-    private static boolean isNamed(Endpoint server, ToVoter.RecoverShard request) {
-        return (server.host().equals(request.host()) || server.hostname().equals(request.host()))
-                && (server.port() == request.port() || server.tlsPort() == request.port());
     }
 
     @Override
@@ -215,10 +200,7 @@ public final class ShardedMode implements Mode {
         if (!controller.isLeading()) {
             return new FailureRules(map, Map.of(), controller::ageMs, timing).forBlockedMasters(shards);
         }
-        Map<String, Health> suspects = new HashMap<>(detector.suspects());
-        suspects.keySet()
-                .removeIf(id -> Objects.requireNonNull(map.nodes().get(id)).failed());
-        Map<String, Health> agreed = suspicions.confirm(suspects, log.status(), node.nowMs());
+        Map<String, Health> agreed = suspicions.confirm(map);
         return new FailureRules(map, agreed, controller::ageMs, timing).changes(shards);
     }
 

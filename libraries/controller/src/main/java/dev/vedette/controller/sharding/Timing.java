@@ -1,14 +1,14 @@
 package dev.vedette.controller.sharding;
 
 /** The time limits that follow from {@code cluster-node-timeout} and the number of nodes. */
-record Timing(long nodeTimeoutMs, int nodes) {
+public record Timing(long nodeTimeoutMs, int nodes) {
 
     /** A shorter timeout would expire during every election and most GC pauses. */
     private static final long MIN_TIMEOUT_MS = 500;
 
     private static final long MAX_TIMEOUT_MS = Integer.MAX_VALUE;
 
-    Timing {
+    public Timing {
         nodeTimeoutMs = Math.clamp(nodeTimeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
     }
 
@@ -17,7 +17,7 @@ record Timing(long nodeTimeoutMs, int nodes) {
     }
 
     /** Returns for how long a node holds a poll while its report does not change. Longer polls spare a large cluster's voters. */
-    long pollMs() {
+    public long pollMs() {
         return Math.min(nodes <= 10 ? 500 : 1000, nodeTimeoutMs / 4);
     }
 

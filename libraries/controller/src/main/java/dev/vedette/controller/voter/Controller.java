@@ -10,9 +10,7 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,13 +35,11 @@ public final class Controller {
     private final VoterKeeper voters;
     private final DiskWatch disk;
     private final EventLog events;
-    private final Map<String, ShardAge> ages = new HashMap<>();
+    private final ShardAges ages;
     private Runnable cancelTick = () -> {};
     private boolean scheduled;
     private boolean closed;
     private boolean idle;
-
-    private record ShardAge(long version, long sinceMs) {}
 
     /** Creates a controller that starts with the first {@link #schedule}. */
     public Controller(Platform process, Log log, Transport transport, Mode mode) {
@@ -54,6 +50,7 @@ public final class Controller {
         voters = new VoterKeeper(platform, log, mode);
         disk = new DiskWatch(platform, log, transport, mode.topicName("disk"));
         events = new EventLog(platform);
+        ages = new ShardAges(platform);
     }
 
     /** Runs an update in the next iteration of the event loop. */
@@ -97,14 +94,13 @@ public final class Controller {
             return false;
         }
         if (events.mapSeen(map, isLeading())) {
-            ages.keySet().retainAll(map.shards().keySet());
-            map.shards().values().forEach(this::ageMs);
+            ages.observe(map);
         }
         List<NodeReport> reports = nodes.reports();
         List<PromotionRules> shards = PromotionRules.ofShards(map, reports);
         for (PromotionRules rules : shards) {
             if (rules.isEnforced() && !rules.replicasCouldCommit()) {
-                ages.remove(rules.shard().id());
+                ages.restart(rules.shard());
             }
         }
         return hasMajority() && decide(map, reports, shards);
@@ -131,7 +127,7 @@ public final class Controller {
 
     /** Returns the change that gives a shard without a master a copy that can be promoted. */
     private Optional<MapChange> repair(PromotionRules rules) {
-        if (rules.isLed()) {
+        if (rules.isLed() || rules.shard().leader().startId().isEmpty()) {
             events.note(rules.shard(), "");
             return Optional.empty();
         }
@@ -151,9 +147,7 @@ public final class Controller {
 
     /** Returns the time since the shard's last change or the return of its replicas. Either may unblock its master. */
     public long ageMs(Shard shard) {
-        ShardAge fresh = new ShardAge(shard.version(), platform.nowMs());
-        return fresh.sinceMs
-                - ages.merge(shard.id(), fresh, (old, _) -> old.version == fresh.version ? old : fresh).sinceMs;
+        return ages.ageMs(shard);
     }
 
     /** Returns true if this process belongs to the Raft group of the map in force. */

@@ -6,11 +6,13 @@ import dev.vedette.controller.Platform;
 import dev.vedette.controller.Verdict;
 import dev.vedette.controller.Voter;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
+import dev.vedette.topology.local.ToVoter;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,6 +67,19 @@ public final class OperatorCommands {
             platform.warn(outcome);
             return outcome;
         });
+    }
+
+    /** Runs CLUSTER RECOVER-SHARD. */
+    public Future<String> recoverShard(ClusterMap map, Shard shard, ToVoter.RecoverShard request) {
+        Predicate<NodeReport> choice = request.host() == null ? null : copy -> isNamed(copy.endpoint(), request);
+        return request.dryRun()
+                ? previewRecovery(map, shard, choice, request.force())
+                : recoverShard(map, shard, choice, request.force());
+    }
+
+    private static boolean isNamed(Endpoint server, ToVoter.RecoverShard request) {
+        return (server.host().equals(request.host()) || server.hostname().equals(request.host()))
+                && (server.port() == request.port() || server.tlsPort() == request.port());
     }
 
     /** Promotes the chosen node, or else the best remaining copy. */

@@ -99,6 +99,28 @@ class StartRulesTest {
     }
 
     @Test
+    void shardsAreChosenAtTheFoundingAndByAllFounders() {
+        Map<String, String> three = Map.of("shards", "3");
+        assertConflict(
+                "--shards differ",
+                node("10.0.0.1", null, three),
+                node("10.0.0.2", null, three),
+                node("10.0.0.4", null));
+        Map<String, String> lossy = Map.of("shards", "3", "write-quorum", "off");
+        assertConflict(
+                "always 'majority'",
+                node("10.0.0.1", null, lossy),
+                node("10.0.0.2", null, lossy),
+                node("10.0.0.4", null, lossy));
+        Map<String, String> many = Map.of("shards", "33");
+        assertConflict("32", node("10.0.0.1", null, many), node("10.0.0.2", null, many), node("10.0.0.4", null, many));
+        assertConflict("is not sharded", node("10.0.0.4", null, three), node("10.0.0.1", view(Group.NONE, "x")));
+
+        Hello sharded = node("10.0.0.1", view(Group.founded("one", three), "x"), three);
+        assertEquals(three, ((StartRules.Join) next(List.of(), node("10.0.0.4", null), sharded)).durability());
+    }
+
+    @Test
     void aNewMemberTakesTheGroupsDurabilityWhateverItsFlags() {
         Hello member = node("10.0.0.1", view(Group.NONE, "x"), Map.of("appendfsync", "always"));
         StartRules.Step step = next(List.of(), node("10.0.0.4", null, Map.of("appendfsync", "no")), member);

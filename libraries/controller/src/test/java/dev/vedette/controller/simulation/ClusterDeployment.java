@@ -174,32 +174,8 @@ final class ClusterDeployment extends Deployment {
         source.agent
                 .outcome(done -> source.agent.submit(
                         new MapChange.BeginMigration(migration, from.version(), to.version()), done))
-                .compose(_ -> Future.<Void>future(copied -> source.process.after(50, copied::complete)))
-                .compose(_ -> {
-                    History writes = source.data.slot(slot);
-                    return source.servedShard() == null
-                            ? Future.failedFuture("no longer the master")
-                            : world.request(
-                                    source.process,
-                                    map.masterOf(to).endpoint().toString(),
-                                    target -> receive(target.store, migration, writes));
-                })
-                .onComplete(offset -> source.agent.submit(
-                        offset.succeeded()
-                                ? new MapChange.CommitMigration(migration.id(), offset.result())
-                                : new MapChange.AbortMigration(migration.id()),
-                        _ -> source.migrating.clear(slot)));
-    }
-
-    private static Future<Long> receive(SimulatedStore target, Migration migration, History writes) {
-        Shard shard = target.servedShard();
-        if (shard == null
-                || !shard.id().equals(migration.targetShardId())
-                || target.agent.map().migration(migration.id()) == null) {
-            return Future.failedFuture("not the target");
-        }
-        History imported = target.data.with(migration.slots().first(), writes);
-        return Future.future(committed -> target.append(imported, () -> committed.complete(imported.length)));
+                .onComplete(
+                        begun -> SimulatedMigration.finish(source, map, migration, List.of(slot), begun.succeeded()));
     }
 
     /** Combines CLUSTER INFO and CLUSTER VOTERS. */

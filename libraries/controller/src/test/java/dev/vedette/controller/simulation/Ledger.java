@@ -4,6 +4,7 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Copy;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;
+import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -45,7 +46,12 @@ final class Ledger {
     }
 
     static boolean owns(ClusterMap map, Shard shard, int slot) {
-        return !map.sharded() || shard.slots().contains(slot);
+        return !map.sharded() || shard.slots().contains(hashSlot(map, slot));
+    }
+
+    /** A sharded group divides all hash slots, so the few of the model lie far apart. */
+    static int hashSlot(ClusterMap map, int slot) {
+        return map.isShardedGroup() ? slot * (SlotSet.SLOTS / History.SLOTS) + 3000 : slot;
     }
 
     Shard owner(int slot) {

@@ -22,11 +22,18 @@ final class Machine {
 
     final World world;
     final String host;
+    final int port;
     final String address;
+    /** The machine whose network this one shares: itself, or for a server of a sharded node, that node. */
+    final Machine site;
+
     final List<Machine> unreachable = new ArrayList<>();
     Volume volume = new Volume();
     DiskState disk = DiskState.WORKING;
     int boots;
+    /** The requests that this site has sent or received. */
+    long requests;
+
     int priority = 100;
     String zone = "";
     String groupId = "";
@@ -48,8 +55,22 @@ final class Machine {
     Machine(World world, Consumer<SimulatedProcess> program) {
         this.world = world;
         this.program = program;
-        host = world.add(this);
-        address = host + ":" + PORT;
+        host = "h" + (world.machines.size() + 1);
+        port = PORT;
+        address = host + ":" + port;
+        site = this;
+        world.add(this);
+    }
+
+    /** Creates a further process on another machine's host. */
+    Machine(Machine site, int port, Consumer<SimulatedProcess> program) {
+        this.site = site;
+        this.port = port;
+        this.program = program;
+        world = site.world;
+        host = site.host;
+        address = host + ":" + port;
+        world.add(this);
     }
 
     boolean isUp() {
@@ -61,7 +82,7 @@ final class Machine {
     }
 
     boolean reaches(Machine other) {
-        return !unreachable.contains(other);
+        return !site.unreachable.contains(other.site);
     }
 
     boolean talksWith(Machine other) {
@@ -85,7 +106,7 @@ final class Machine {
 
     void start() {
         if (!isUp()) {
-            world.log(host + " starts");
+            world.log(this + " starts");
             process = new SimulatedProcess(this);
             program.accept(process);
         }
@@ -93,7 +114,7 @@ final class Machine {
 
     void crash() {
         if (isUp()) {
-            world.log(host + " ends");
+            world.log(this + " ends");
             process.alive = false;
             if (store() != null) {
                 store().replication().closeAll();
@@ -116,6 +137,6 @@ final class Machine {
 
     @Override
     public String toString() {
-        return host;
+        return port == PORT ? host : address;
     }
 }

@@ -11,6 +11,7 @@ import dev.vedette.topology.MapChange;
 import dev.vedette.topology.quorum.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullUnmarked;
 
 /** PSYNC between simulated stores. It calls the agent at the points at which the real store does. */
@@ -70,9 +71,15 @@ final class SimulatedReplication implements Store.Replication, Handover.Clients 
 
     /** Runs the server's FAILOVER. */
     void handOver() {
-        MapChange promotion = replicas.isEmpty()
-                ? null
-                : store.agent.links().promotion(process.world.any(replicas).id, store.offset());
+        handOver(_ -> true);
+    }
+
+    void handOver(Predicate<Machine> target) {
+        List<Link> links = replicas.stream()
+                .filter(link -> target.test(link.replica.process.machine))
+                .toList();
+        MapChange promotion =
+                links.isEmpty() ? null : store.agent.links().promotion(process.world.any(links).id, store.offset());
         if (promotion != null) {
             store.agent.submit(promotion, _ -> {});
         }

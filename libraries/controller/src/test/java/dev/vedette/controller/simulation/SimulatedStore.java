@@ -66,7 +66,7 @@ final class SimulatedStore implements Store, Store.Resources {
         this.process = process;
         this.setup = setup;
         machine = process.machine;
-        endpoint = new Endpoint(machine.host, Machine.PORT, 0, setup.sharded() ? Machine.PORT : 0, "");
+        endpoint = new Endpoint(machine.host, machine.port, 0, setup.sharded() ? machine.port : 0, "");
         replication = new SimulatedReplication(this);
         gate = new SimulatedGate(this, new ReplyRounds());
         try {
@@ -92,7 +92,7 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     void renewReplid() {
-        String unique = machine.host + "-" + process.nowMs() + "-" + data.length;
+        String unique = machine + "-" + process.nowMs() + "-" + data.length;
         replid = "%08x-%s".formatted(unique.hashCode(), unique);
     }
 
@@ -274,6 +274,11 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     @Override
+    public boolean wantsFsync() {
+        return setup.fsyncAlways();
+    }
+
+    @Override
     public boolean fsyncsEveryWrite() {
         return setup.fsyncAlways() && fsynced != null && !diskFailing;
     }
@@ -326,6 +331,11 @@ final class SimulatedStore implements Store, Store.Resources {
     @Override
     public Resources resources() {
         return this;
+    }
+
+    @Override
+    public long redirections() {
+        return 0;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -137,11 +138,9 @@ final class World {
         return text;
     }
 
-    String add(Machine machine) {
+    void add(Machine machine) {
         machines.add(machine);
-        String host = "h" + machines.size();
-        byAddress.put(host + ":" + Machine.PORT, machine);
-        return host;
+        byAddress.put(machine.address, machine);
     }
 
     Machine at(String address) {
@@ -165,6 +164,8 @@ final class World {
         Runnable cancel = from.after(
                 Math.max(REQUEST_TIMEOUT_MS, holdMs + REQUEST_TIMEOUT_MS / 4), () -> reply.tryFail("no reply in time"));
         Machine to = at(address);
+        from.machine.site.requests++;
+        Optional.ofNullable(to).ifPresent(receiver -> receiver.site.requests++);
         for (int copies = chance(lossPercent) ? 2 * random.nextInt(2) : 1; copies > 0 && from.alive; copies--) {
             after(latencyMs(), () -> {
                 if (to == null || (!to.isUp() && from.machine.talksWith(to))) {

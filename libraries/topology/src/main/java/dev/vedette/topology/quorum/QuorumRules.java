@@ -103,7 +103,8 @@ public final class QuorumRules {
         if (shard.leader().equals(self)) {
             return new Role.Leading(shard.epoch());
         }
-        return shard.ledBy(self.nodeId())
+        // The first master of a sharded group's new shard has no start id until it is promoted.
+        return shard.ledBy(self.nodeId()) || shard.leader().startId().isEmpty()
                 ? new Role.Waiting()
                 : new Role.Following(shard.epoch(), map.masterOf(shard).endpoint());
     }

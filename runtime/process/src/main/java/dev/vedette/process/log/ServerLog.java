@@ -33,6 +33,7 @@ public final class ServerLog implements System.Logger, AdjustableLog {
     private volatile Level threshold = Level.INFO;
     private volatile LogFormat format = LogFormat.LEGACY;
     private volatile char role = 'C';
+    private volatile String prefix = "";
     private volatile @Nullable Path file;
     private volatile @Nullable Syslog syslog;
     private volatile boolean syslogMissed;
@@ -44,6 +45,17 @@ public final class ServerLog implements System.Logger, AdjustableLog {
      */
     public ServerLog(String node) {
         this.name = "vedette." + node;
+    }
+
+    /** Returns a log with the same destination and format, whose messages start with this label in brackets. */
+    public ServerLog labelled(String label) {
+        ServerLog part = new ServerLog(label);
+        part.prefix = "[" + label + "] ";
+        part.threshold = threshold;
+        part.format = format;
+        part.file = file;
+        part.syslog = syslog;
+        return part;
     }
 
     /** Sets the log file. Null selects standard output. */
@@ -127,7 +139,8 @@ public final class ServerLog implements System.Logger, AdjustableLog {
         }
     }
 
-    private void line(Level level, String message) {
+    private void line(Level level, String text) {
+        String message = prefix + text;
         // Not ZoneId, which loads its rules through a service lookup that opens every jar.
         Instant instant = Instant.now();
         int offsetMillis = TimeZone.getDefault().getOffset(instant.toEpochMilli());

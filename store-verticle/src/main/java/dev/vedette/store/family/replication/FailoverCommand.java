@@ -85,7 +85,7 @@ final class FailoverCommand {
     private @Nullable String refusal(Request request, List<ReplicaProgress> targets) {
         String host = request.host;
         ReplicationState state = dataset.replication;
-        if (config.getBool("cluster-enabled")) {
+        if (config.getBool("cluster-enabled") && !config.isShardOfNode()) {
             return "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.";
         }
         if (failover.isInProgress()) {

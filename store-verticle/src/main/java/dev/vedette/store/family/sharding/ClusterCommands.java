@@ -18,6 +18,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.sharding.ClusterMode;
+import dev.vedette.store.sharding.ClusterState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.topology.local.ToVoter;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,12 +55,18 @@ public final class ClusterCommands {
             ClusterScan scan,
             SlotFlush flush) {}
 
+    /** In a sharded group, the voters would undo these, or could not. */
+    private static final Pattern PLACEMENT =
+            Pattern.compile("(add|del|flush)slots(range)?|setslot|forget|replicate|reset");
+
+    private final boolean placedByVoters;
     private final List<Command> subcommands = new ArrayList<>();
 
     private final @Nullable Handlers handlers;
 
     /** @param cluster null outside cluster mode */
     public ClusterCommands(@Nullable ClusterMode cluster, Dataset dataset, Roles roles) {
+        placedByVoters = cluster != null && cluster.state.isShardOfNode();
         handlers = cluster == null
                 ? null
                 : new Handlers(
@@ -231,7 +239,13 @@ public final class ClusterCommands {
     /** Declares a subcommand, and returns it for further settings. */
     private Command query(String name, String since, int arity, String summary, Binding handler) {
         subcommands.add(command(name, summary).since(since).group("cluster").arity(arity));
-        return subcommands.getLast().flags(STALE).runs(inClusterMode(handler));
+        return subcommands
+                .getLast()
+                .flags(STALE)
+                .runs(
+                        placedByVoters && PLACEMENT.matcher(name).matches()
+                                ? call -> call.fail(ClusterState.PLACED_BY_VOTERS)
+                                : inClusterMode(handler));
     }
 
     /** Declares a query about the map, which is available while the data loads. */

@@ -24,6 +24,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.Settings.Switch;
 import dev.vedette.store.state.memory.MemoryUse;
+import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Shard;
@@ -75,6 +76,7 @@ public final class ControlledStore implements Store {
             Siblings siblings,
             ReplicationOutbox outbox,
             MemoryUse memory,
+            ServerStats stats,
             SnapshotEnvironment environment,
             FailureClock time)
             throws FatalConfigException {
@@ -88,7 +90,7 @@ public final class ControlledStore implements Store {
         role = new ControlledRole(
                 instance, dataset, clients, dispatcher, roles, siblings, directive::rewriteConfigSoon);
         commits = new Commits(instance, dataset, clients.commits, roles, outbox);
-        resources = new ServerResources(instance, dataset, dispatcher, memory, environment);
+        resources = new ServerResources(instance, dataset, dispatcher, memory, stats, environment);
         replicaLimits = readReplicaLimits(config);
         Clock clock = new LoopClock(instance, time);
         Disk disk = new LocalDisk(environment.workers(), environment.loop());
@@ -292,11 +294,15 @@ public final class ControlledStore implements Store {
     }
 
     @Override
-    public boolean fsyncsEveryWrite() {
-        return dataset.appendOnly.progress.isOn()
-                && dataset.appendOnly.writeError() == null
+    public boolean wantsFsync() {
+        return config.getBool("appendonly")
                 && config.getString("appendfsync").equals("always")
                 && !config.getBool("no-appendfsync-on-rewrite");
+    }
+
+    @Override
+    public boolean fsyncsEveryWrite() {
+        return dataset.appendOnly.progress.isOn() && dataset.appendOnly.writeError() == null && wantsFsync();
     }
 
     @Override

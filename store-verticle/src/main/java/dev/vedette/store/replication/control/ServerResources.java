@@ -6,6 +6,7 @@ import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryUse;
+import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.topology.Impairment;
 import java.io.File;
 import java.util.EnumSet;
@@ -22,6 +23,7 @@ final class ServerResources implements Store.Resources {
     private final Dataset dataset;
     private final Dispatcher dispatcher;
     private final MemoryUse memory;
+    private final ServerStats stats;
     private final SnapshotEnvironment environment;
     private long diskCheckedMillis;
     private volatile boolean checkingDisk;
@@ -32,12 +34,19 @@ final class ServerResources implements Store.Resources {
             Dataset dataset,
             Dispatcher dispatcher,
             MemoryUse memory,
+            ServerStats stats,
             SnapshotEnvironment environment) {
         this.instance = instance;
         this.dataset = dataset;
         this.dispatcher = dispatcher;
         this.memory = memory;
+        this.stats = stats;
         this.environment = environment;
+    }
+
+    @Override
+    public long redirections() {
+        return instance.config.isShardOfNode() ? stats.errorCount("MOVED") : 0;
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.DeferredCall;
+import dev.vedette.store.sharding.ClusterState;
 import dev.vedette.store.sharding.migration.MigrationRequests.Invalid;
 import dev.vedette.store.state.reply.Replies;
 import dev.vedette.topology.ClusterMap;
@@ -249,6 +250,7 @@ public final class MigrationCommands {
 
     private Shard leadingShard(Call call) throws Invalid {
         requireMayBlock(call);
+        require(!host.instance().config.isShardOfNode(), ClusterState.PLACED_BY_VOTERS);
         require(host.isLeading(), "ERR Slot migration can only be used on primary nodes.");
         return Objects.requireNonNull(host.agent().state().shard());
     }

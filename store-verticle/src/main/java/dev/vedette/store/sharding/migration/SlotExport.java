@@ -2,16 +2,19 @@ package dev.vedette.store.sharding.migration;
 
 import dev.vedette.store.persistence.snapshot.SlotSnapshot;
 import dev.vedette.store.state.change.ByteQueue;
+import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.MapJson;
 import dev.vedette.topology.Migration;
+import dev.vedette.topology.Shard;
 import dev.vedette.topology.migration.SourceRules;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +47,7 @@ final class SlotExport {
     private int awaitedReplies;
     private int definitionsInFlight;
     private long bytesInFlight;
+    private int sentLibrariesVersion = -1;
     private boolean sendScheduled;
     private boolean committed;
     private long heldSinceMillis;
@@ -114,6 +118,7 @@ final class SlotExport {
         switch (effect) {
             case SourceRules.SendSnapshot _ -> {
                 sendDefinitions();
+                sendLibraries();
                 sendSnapshot();
             }
             case SourceRules.SendChanges _ -> {
@@ -153,6 +158,30 @@ final class SlotExport {
         for (byte[][] definition : host.dataset().persistence.definitions.current()) {
             definitionsInFlight++;
             sendData(RespEncoder.commandBytes(definition), () -> definitionsInFlight--);
+        }
+    }
+
+    /** In a sharded group, no tool gives the target the function libraries. One that already serves keys keeps its own versions. */
+    private void sendLibraries() {
+        ClusterMap map = Objects.requireNonNull(host.agent().map());
+        Shard shard = map.shards().get(task.migration.targetShardId());
+        PersistenceState persistence = host.dataset().persistence;
+        if (!map.isShardedGroup() || shard == null || sentLibrariesVersion == persistence.functionLibrariesVersion()) {
+            return;
+        }
+        sentLibrariesVersion = persistence.functionLibrariesVersion();
+        for (byte[] code : persistence.functionLibraries) {
+            List<String> words = new ArrayList<>(List.of("FUNCTION", "LOAD", ByteText.of(code)));
+            if (shard.slots().isEmpty()) {
+                words.add(2, "REPLACE");
+            }
+            send(
+                    reply -> {
+                        if (!String.valueOf(reply.text()).endsWith("already exists")) {
+                            checked(reply, _ -> {});
+                        }
+                    },
+                    ByteText.bytes(words));
         }
     }
 
@@ -240,6 +269,7 @@ final class SlotExport {
     /** Keys that expire or are evicted from here on are not reported; the target expires or evicts them itself. */
     private void finish() {
         heldSinceMillis = now();
+        sendLibraries();
         while (backlog.size() > 0) {
             sendData(backlog.take(SlotSnapshot.CHUNK_BYTES), () -> {});
         }
@@ -309,18 +339,26 @@ final class SlotExport {
     }
 
     private void request(Consumer<Reply> then, byte[]... command) {
+        send(reply -> checked(reply, then), command);
+    }
+
+    private void send(Consumer<Reply> then, byte[]... command) {
         if (link == null) {
             return;
         }
         if (awaitedReplies++ == 0) {
             task.contactMillis = now();
         }
-        link.send(reply -> host.afterScript(() -> replied(reply, then)), command);
+        link.send(
+                reply -> host.afterScript(() -> {
+                    awaitedReplies--;
+                    task.contactMillis = now();
+                    then.accept(reply);
+                }),
+                command);
     }
 
-    private void replied(Reply reply, Consumer<Reply> then) {
-        awaitedReplies--;
-        task.contactMillis = now();
+    private void checked(Reply reply, Consumer<Reply> then) {
         if (reply instanceof Reply.Error(String error)) {
             fail(target + " replied: " + error + remedy(error));
         } else {

@@ -165,6 +165,7 @@ public final class MemoryHeadroom {
 
     /** Remeasures the headroom. */
     public void measure() {
+        memory.share();
         leftBytes = memory.leftBytes();
         boolean mayBeShort = memory.isCache()
                 && leftBytes < Math.max(memory.bounds.heapReserveBytes(), memory.bounds.machineReserveBytes());
@@ -178,7 +179,7 @@ public final class MemoryHeadroom {
      */
     public long clientBytesMax() {
         long heap = memory.bounds.heapBytes();
-        long besideData = heap - heap / 8 - memory.heapDataBytes();
+        long besideData = heap - heap / 8 - memory.heapDataBytes() - memory.otherHeapDataBytes();
         return Math.clamp(besideData, heap / CLIENT_SHARE_MIN, heap / CLIENT_SHARE);
     }
 

@@ -10,6 +10,7 @@ import dev.vedette.store.state.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,12 +50,45 @@ public final class MemoryUse {
     /** Null if the bounds are not those of a heap that can be measured. */
     private @Nullable UncountedHeap uncounted;
 
+    /** Null unless the process has other servers, whose memory as last read is {@link #others}. */
+    private final @Nullable SharedMemory shared;
+
+    private SharedMemory.Use others = SharedMemory.Use.NONE;
+
     MemoryUse(Dataset dataset, ClientBytes clients, Instance instance) {
         this.instance = instance;
         this.dataset = dataset;
         this.clients = clients;
         this.config = instance.config;
         this.uncounted = new UncountedHeap(new JavaHeap(), instance.clock, instance.log);
+        shared = config.isShardOfNode() ? SharedMemory.join() : null;
+    }
+
+    /** Exchanges the memory in use with the other servers of a sharded node. */
+    public void share() {
+        if (shared != null) {
+            long data = countedHeapDataBytes();
+            others = shared.exchange(new SharedMemory.Use(
+                    data + heapBytesBesideData(),
+                    data,
+                    ownOffHeapBytes(dataset.keyspace.occupiedOffHeapBytes()),
+                    unlimitedBytes()));
+        }
+    }
+
+    /** Call when the server has stopped. */
+    public void close() {
+        Optional.ofNullable(shared).ifPresent(SharedMemory::leave);
+    }
+
+    /** Returns whether this server decides when to compact the heap, which only one server of a process may. */
+    public boolean watchesHeap() {
+        return shared == null || shared.isOldest();
+    }
+
+    /** Returns the heap memory of the data of the other servers in this process. */
+    public long otherHeapDataBytes() {
+        return others.heapDataBytes();
     }
 
     void setBounds(MemoryBounds newBounds, @Nullable JavaHeap heap) {
@@ -68,8 +102,14 @@ public final class MemoryUse {
         if (uncounted == null || dataset.persistence.isLoading()) {
             return Long.MAX_VALUE;
         }
+        share();
         long data = countedHeapDataBytes();
-        return uncounted.check(bounds, data + heapBytesBesideData(), data, dataset.persistence.dirty(), writing);
+        return uncounted.check(
+                bounds,
+                data + heapBytesBesideData() + others.heapBytes(),
+                data + others.heapDataBytes(),
+                dataset.persistence.dirty(),
+                writing);
     }
 
     /** Sets the source of Lua's native memory. It counts against the machine's limit but, as in Redis, not maxmemory. */
@@ -177,7 +217,8 @@ public final class MemoryUse {
         long used = usedBytes();
         // Assumes that further data has the same share on the heap.
         long heapLeft = bounds.heapLeftBytes(onHeapBytes()) - (isCache() ? bounds.heapReserveBytes() : 0);
-        long untilHeapIsFull = (long) ((double) heapLeft * used / Math.clamp(onHeapBytes(), 1, used));
+        long untilHeapIsFull =
+                (long) ((double) heapLeft * used / Math.clamp(onHeapBytes() - others.heapBytes(), 1, used));
         long untilMachineIsFull = valueLeftBytes() - (isCache() ? bounds.machineReserveBytes() : 0);
         long ofProcess = used + Math.max(0, Math.min(untilHeapIsFull, untilMachineIsFull));
         long configured = config.getLong("maxmemory");
@@ -201,7 +242,7 @@ public final class MemoryUse {
      */
     long shortageBytes(long moreOnHeap, long moreOffHeap) {
         long data = heapDataBytes();
-        long onHeap = data + clients.sum().onHeap() + moreOnHeap;
+        long onHeap = data + clients.sum().onHeap() + others.heapBytes() + moreOnHeap;
         long offHeap = offHeapBytes(dataset.keyspace.offHeapBytes())
                 - notCountedBytes()
                 - clients.sum().trackedOutput()
@@ -241,14 +282,18 @@ public final class MemoryUse {
     }
 
     long leftWithoutMaxmemory() {
-        long unpacked = dataset.keyspace.dataBytes() - dataset.keyspace.packedBytes();
-        long inTransit = clients.total() - clients.sum().offHeapOutput(); // direct buffers have their own limit
-        return bounds.heapLeftBytes(unpacked + dataset.extensions.memoryBytes() + tableBytes() + inTransit);
+        return bounds.heapLeftBytes(unlimitedBytes() + others.unlimitedBytes());
     }
 
-    /** Returns the heap bytes used by data, snapshots, key views and clients. */
+    private long unlimitedBytes() {
+        long unpacked = dataset.keyspace.dataBytes() - dataset.keyspace.packedBytes();
+        long inTransit = clients.total() - clients.sum().offHeapOutput(); // direct buffers have their own limit
+        return unpacked + dataset.extensions.memoryBytes() + tableBytes() + inTransit;
+    }
+
+    /** Returns the heap bytes used by data, snapshots, key views and clients, and by the other servers in this process. */
     long onHeapBytes() {
-        return heapDataBytes() + heapBytesBesideData();
+        return heapDataBytes() + heapBytesBesideData() + others.heapBytes();
     }
 
     private long heapBytesBesideData() {
@@ -260,7 +305,7 @@ public final class MemoryUse {
     /** Returns the heap bytes used by data, including the extensions' state, the server-wide tables and {@link UncountedHeap}. */
     long heapDataBytes() {
         long counted = countedHeapDataBytes();
-        return counted + (uncounted == null ? 0 : uncounted.bytes(counted));
+        return counted + (uncounted == null ? 0 : uncounted.bytes(counted + others.heapDataBytes()));
     }
 
     private long countedHeapDataBytes() {
@@ -270,12 +315,16 @@ public final class MemoryUse {
                 + tableBytes();
     }
 
-    /** Returns the off-heap usage. */
+    /** Returns the off-heap usage, including that of the other servers in this process. */
     long offHeapBytes() {
         return offHeapBytes(dataset.keyspace.occupiedOffHeapBytes());
     }
 
     private long offHeapBytes(long valueBytes) {
+        return ownOffHeapBytes(valueBytes) + others.offHeapBytes();
+    }
+
+    private long ownOffHeapBytes(long valueBytes) {
         return valueBytes
                 + valueBytes / GAP_SHARE
                 + dataset.extensions.offHeapBytes()

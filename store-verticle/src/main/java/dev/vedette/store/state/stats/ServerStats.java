@@ -99,6 +99,10 @@ public final class ServerStats {
         }
     }
 
+    public long errorCount(String code) {
+        return errors.getOrDefault(code, 0L);
+    }
+
     public void forEachError(BiConsumer<String, Long> action) {
         errors.forEach(action);
     }

@@ -1,11 +1,10 @@
-package dev.vedette.tools.cluster;
+package dev.vedette.topology;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.tools.cluster.Rebalancing.Move;
-import dev.vedette.tools.cluster.Rebalancing.Share;
-import dev.vedette.topology.SlotSet;
+import dev.vedette.topology.Rebalancing.Move;
+import dev.vedette.topology.Rebalancing.Share;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

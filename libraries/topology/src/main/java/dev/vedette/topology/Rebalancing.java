@@ -1,6 +1,5 @@
-package dev.vedette.tools.cluster;
+package dev.vedette.topology;
 
-import dev.vedette.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -8,18 +7,27 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Plans the fewest slot moves that give each shard a share of the slots in proportion to its weight. */
-final class Rebalancing {
+public final class Rebalancing {
 
     /** @param weight not negative; at least one shard's must be positive */
-    record Share(String id, SlotSet slots, double weight) {}
+    public record Share(String id, SlotSet slots, double weight) {}
 
     /** One migration between the shards of these nodes. */
-    record Move(String sourceId, String targetId, SlotSet slots) {}
+    public record Move(String sourceId, String targetId, SlotSet slots) {}
 
     private Rebalancing() {}
 
+    /** Returns the slots of one of several new shards. Rounds as redis-cli does, so three get 0-5460, 5461-10922 and 10923-16383. */
+    public static SlotSet firstSlots(int shard, int count) {
+        return SlotSet.of(boundary(shard, count), boundary(shard + 1, count) - 1);
+    }
+
+    private static int boundary(int shard, int count) {
+        return (int) Math.round((double) shard * SlotSet.SLOTS / count);
+    }
+
     /** Returns the moves, each of at most {@code batchSlots} slots. A shard gives away its highest slots. */
-    static List<Move> plan(List<Share> shares, int batchSlots) {
+    public static List<Move> plan(List<Share> shares, int batchSlots) {
         int[] surplus = surpluses(shares);
         List<Move> moves = new ArrayList<>();
         int target = 0;
