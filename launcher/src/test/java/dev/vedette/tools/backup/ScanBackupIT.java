@@ -12,6 +12,7 @@ import dev.vedette.tools.connection.Connector;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.datafile.VerifiedRdb;
 import dev.vedette.tools.fixture.ScriptedServer;
+import dev.vedette.tools.snapshot.ScanBackup;
 import dev.vedette.wire.rdb.DumpPayload;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.socket.RawConnection;
 import dev.vedette.testkit.Eventually;
-import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.fixture.ScriptedServer;
+import dev.vedette.tools.snapshot.SnapshotDownload;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

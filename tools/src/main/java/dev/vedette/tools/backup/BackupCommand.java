@@ -1,21 +1,32 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.ShardedGroups;
 import dev.vedette.tools.command.Completeness;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.Connector;
+import dev.vedette.tools.connection.Probe;
+import dev.vedette.tools.datafile.RdbMerge;
 import dev.vedette.tools.datafile.ShardMark;
 import dev.vedette.tools.datafile.VerifiedRdb;
 import dev.vedette.tools.disk.DurableFiles;
 import dev.vedette.tools.disk.Staging;
+import dev.vedette.tools.servers.FunctionLibraries;
+import dev.vedette.tools.servers.ServerConnections;
+import dev.vedette.tools.servers.ShardSnapshots;
+import dev.vedette.tools.snapshot.ScanBackup;
+import dev.vedette.tools.snapshot.SnapshotDownload;
 import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         preprocessor = ConnectionOptions.ShortHelp.class,
-        description = "Writes a consistent, checksummed backup of a running server. The backup is an RDB file.")
+        description =
+                "Writes a consistent, checksummed backup of a running server, or of all shards of a group of nodes. The backup is an RDB file.")
 public final class BackupCommand extends Tool {
 
     @Parameters(
@@ -65,23 +77,53 @@ public final class BackupCommand extends Tool {
             Path partial = staging.file("partial");
             connector.budget(source).sample();
             SlotSet owned = ShardMark.slotsOf(connector, source);
-            if (owned != null) {
-                requireAllSlots(owned, "", out);
-            }
-            VerifiedRdb snapshot = read(connector, source, partial, out);
-            long keys = snapshot.keys();
-            SlotSet slots = owned == null ? ShardMark.slotsWithKeys(partial) : owned;
-            if (owned == null) {
-                requireAllSlots(slots, ", judging by its keys, because CLUSTER NODES was refused", out);
-            }
-            ShardMark.write(snapshot, slots);
+            boolean allShards = owned != null && owned.size() < SlotSet.SLOTS && isShardedGroup(connector, source);
+            long keys = allShards
+                    ? readShards(new ServerConnections(connector, out), source, staging, partial, out)
+                    : readServer(connector, source, owned, partial, out);
             DurableFiles.requireReplaceable(file, force);
             DurableFiles.publish(partial, file);
             out.println("Backed up " + keys + (keys == 1 ? " key (" : " keys (") + Files.size(file) + " bytes) from "
-                    + source + " to " + file);
+                    + (allShards ? "all shards" : source) + " to " + file);
             return 0;
         } catch (IOException failure) {
             throw ToolException.failed("cannot write " + file, failure);
+        }
+    }
+
+    /** Returns the number of keys. {@code owned} is null if the server does not reveal its slots. */
+    private long readServer(Connector connector, Endpoint source, @Nullable SlotSet owned, Path file, PrintWriter out)
+            throws IOException, ToolException {
+        if (owned != null) {
+            requireAllSlots(owned, "", out);
+        }
+        VerifiedRdb snapshot = read(connector, source, file, out);
+        SlotSet slots = owned == null ? ShardMark.slotsWithKeys(file) : owned;
+        if (owned == null) {
+            requireAllSlots(slots, ", judging by its keys, because CLUSTER NODES was refused", out);
+        }
+        ShardMark.write(snapshot, slots);
+        return snapshot.keys();
+    }
+
+    private static boolean isShardedGroup(Connector connector, Endpoint server) throws ToolException {
+        try (Probe probe = new Probe(connector, server)) {
+            return String.valueOf(probe.query(List.of("CLUSTER", "INFO")).text())
+                    .contains(ShardedGroups.INFO_FIELD + ":");
+        }
+    }
+
+    private long readShards(ServerConnections nodes, Endpoint seed, Staging staging, Path file, PrintWriter out)
+            throws IOException, ToolException {
+        try {
+            Path directory = Files.createDirectory(staging.file("shards"));
+            SequencedMap<Path, SlotSet> shards = new LinkedHashMap<>();
+            new ShardSnapshots(nodes, scan, completeness, out)
+                    .download(seed, directory, (_, _) -> {})
+                    .forEach(part -> shards.put(part.file(), part.slots()));
+            return RdbMerge.write(shards, FunctionLibraries::nameOf, file).keys();
+        } finally {
+            nodes.connector().reportEvictions(out);
         }
     }
 

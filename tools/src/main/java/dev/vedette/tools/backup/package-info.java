@@ -1,7 +1,7 @@
 /**
  * {@code vedette backup}.
  *
- * <p>In: a running server's snapshot, or a scan of its keys. Out: a verified RDB file. Runs on the main thread.
+ * <p>In: the snapshot of a server, or of each shard of a sharded group. Out: one verified RDB file. Runs on the main thread.
  */
 @ApiStatus.Internal
 @NullMarked

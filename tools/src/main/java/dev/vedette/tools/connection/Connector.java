@@ -6,6 +6,7 @@ import dev.vedette.client.ClientOptions;
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
 import dev.vedette.client.ReplyLimits;
+import dev.vedette.client.ShardedGroups;
 import dev.vedette.client.topology.SentinelEntry;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.command.ErrorKind;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Connector implements AutoCloseable {
 
     private static final int CONNECT_MILLIS = 10_000;
+    private static final int SIGN_MILLIS = 3000;
     private static final ReplyLimits LIMITS = new ReplyLimits(ReplyLimits.DEFAULT.bulkBytes(), 4_000_000);
     /** A sentinel replies at once, so an unresponsive one is skipped sooner than the timeout allows. */
     private static final int SENTINEL_MILLIS_MAX = 10_000;
@@ -196,10 +198,24 @@ public final class Connector implements AutoCloseable {
         }
     }
 
-    /** Returns the selected server, or the master that the sentinels report. */
+    /** Returns the server that the master port of a sharded group names, or else this address. A failure is left to the caller's own request. */
+    public Endpoint behindMasterPort(Endpoint address) {
+        String reply;
+        try (CliConnection connection =
+                new CliConnection(address, transport, Duration.ofMillis(Math.min(timeoutMillis(), SIGN_MILLIS)))) {
+            connection.login(options.access.serverLogin());
+            reply = connection.call(List.of("HELLO", "2")).text();
+        } catch (IOException | ToolException failure) {
+            reply = failure.getMessage();
+        }
+        String seed = ShardedGroups.seedIn(reply);
+        return seed == null ? address : SentinelLookup.endpointOf(seed);
+    }
+
+    /** Returns the selected server, or the master that the sentinels report. In a sharded group, that is any of its servers. */
     public Endpoint locate() throws ToolException {
         if (options.sentinels.isEmpty()) {
-            return options.endpoint();
+            return behindMasterPort(options.endpoint());
         }
         try (CliConnection master =
                 lookup().openMaster(options.access.serverLogin(), Duration.ofMillis(timeoutMillis()))) {

@@ -2,8 +2,11 @@ package dev.vedette.tools.connection;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.client.Login;
+import dev.vedette.client.ShardedGroups;
 import dev.vedette.client.topology.MasterClaim;
 import dev.vedette.client.topology.SentinelEntry;
+import dev.vedette.info.InfoFields;
+import dev.vedette.net.HostPort;
 import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ErrorKind;
@@ -39,8 +42,13 @@ public record SentinelLookup(
         return new SentinelLookup(options.sentinels(), options.masterName(), logins, transport, timeout);
     }
 
-    /** One sentinel's replies. */
-    public record View(MasterClaim<Endpoint> claim, List<SentinelEntry> replicas) {}
+    /** One sentinel's replies. That of a sharded group names any of its servers as the master. */
+    public record View(MasterClaim<Endpoint> claim, List<SentinelEntry> replicas, boolean sharded) {}
+
+    static Endpoint endpointOf(String address) {
+        HostPort parsed = HostPort.parse(address);
+        return Endpoint.of(parsed.host(), parsed.port());
+    }
 
     public View view() throws IOException {
         List<CompletableFuture<View>> queries = sentinels.stream()
@@ -64,13 +72,14 @@ public record SentinelLookup(
 
     /** Connects to the master and checks its role, because all sentinels may be outdated. An ACL user may lack ROLE. */
     public CliConnection openMaster(Login login, Duration masterTimeout) throws IOException {
-        Endpoint address = view().claim().master();
+        View view = view();
+        Endpoint address = view.claim().master();
         CliConnection master = null;
         try {
             master = new CliConnection(address, transport, masterTimeout);
             master.login(login);
             Frame role = master.call(List.of("ROLE"));
-            if (!role.isError() && !role.textAt(0).equals("master")) {
+            if (!view.sharded && !role.isError() && !role.textAt(0).equals("master")) {
                 throw new IOException("the sentinels report " + address + ", which is not a master");
             }
             return master;
@@ -95,7 +104,14 @@ public record SentinelLookup(
                     break;
                 }
             }
-            return new View(MasterClaim.parse(replies), SentinelEntry.allIn(replies.getLast()));
+            String seed = replies.getLast().isError()
+                    ? InfoFields.parse(
+                                    sentinel.call(List.of("INFO", "sentinel")).text())
+                            .text(ShardedGroups.SEED_FIELD)
+                    : "";
+            return seed.isEmpty()
+                    ? new View(MasterClaim.parse(replies), SentinelEntry.allIn(replies.getLast()), false)
+                    : new View(new MasterClaim<>(endpointOf(seed), 0), List.of(), true);
         } catch (IOException failure) {
             String cause = String.valueOf(failure.getMessage());
             throw new CompletionException(

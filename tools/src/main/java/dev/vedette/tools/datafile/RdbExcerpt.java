@@ -1,16 +1,19 @@
 package dev.vedette.tools.datafile;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
 import dev.vedette.wire.rdb.RdbString;
+import dev.vedette.wire.resp.HashSlot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -21,6 +24,8 @@ public final class RdbExcerpt extends RdbScan {
     private final IntPredicate databases;
     private final Predicate<String> libraries;
     private BiPredicate<Integer, String> keys = (_, _) -> true;
+    private Predicate<String> auxFields = _ -> true;
+    private boolean definitionsAreWanted = true;
     private int selected;
     private boolean databaseIsWanted = true;
     private boolean recordIsWanted = true;
@@ -40,29 +45,53 @@ public final class RdbExcerpt extends RdbScan {
         return excerpt;
     }
 
+    /** Selects a shard's part of a merged file. Only the first shard contributes the index definitions and the time of the snapshot. */
+    static RdbExcerpt ofShard(SlotSet slots, Predicate<String> libraries, boolean first) {
+        RdbExcerpt excerpt = new RdbExcerpt(_ -> true, libraries);
+        excerpt.keys = (_, key) -> slots.contains(HashSlot.of(ByteText.bytes(key)));
+        excerpt.auxFields =
+                name -> first && Set.of("redis-ver", "redis-bits", "ctime").contains(name);
+        excerpt.definitionsAreWanted = first;
+        return excerpt;
+    }
+
     /** Verifies the file and writes the excerpt, without a checksum. Returns false instead if it would omit nothing. */
     public boolean write(Path file, Path excerpt) throws IOException {
         try (FileChannel input = FileChannel.open(file);
                 FileChannel output =
                         FileChannel.open(excerpt, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             RdbReader reader = new RdbReader(RdbSource.of(input));
-            long wantedFrom = 0;
-            for (long from = 0; reader.next(this); recordIsComplete = false) {
-                if (!recordIsWanted) {
-                    copy(input, wantedFrom, from, output);
-                    wantedFrom = reader.position();
-                }
-                if (recordIsComplete || !recordIsWanted) {
-                    from = reader.position();
-                }
-                recordIsWanted = databaseIsWanted;
-            }
+            long wantedFrom = copyUntilLastGap(reader, input, 0, output);
             if (wantedFrom > 0) {
                 copy(input, wantedFrom, reader.position() - Long.BYTES, output);
                 output.write(ByteBuffer.allocate(Long.BYTES));
             }
             return wantedFrom > 0;
         }
+    }
+
+    /** Verifies the file, and appends its wanted records without its header and its end. */
+    void appendRecords(FileChannel input, int headerBytes, FileChannel output) throws IOException {
+        RdbReader reader = new RdbReader(RdbSource.of(input));
+        long wantedFrom = copyUntilLastGap(reader, input, headerBytes, output);
+        copy(input, wantedFrom, reader.position() - Long.BYTES - 1, output);
+    }
+
+    /** Reads the whole file, and copies the wanted records up to the last unwanted one. Returns the position from which all are wanted. */
+    private long copyUntilLastGap(RdbReader reader, FileChannel input, long start, FileChannel output)
+            throws IOException {
+        long wantedFrom = start;
+        for (long from = 0; reader.next(this); recordIsComplete = false) {
+            if (!recordIsWanted) {
+                copy(input, wantedFrom, from, output);
+                wantedFrom = reader.position();
+            }
+            if (recordIsComplete || !recordIsWanted) {
+                from = reader.position();
+            }
+            recordIsWanted = databaseIsWanted;
+        }
+        return wantedFrom;
     }
 
     private static void copy(FileChannel input, long from, long to, FileChannel output) throws IOException {
@@ -85,7 +114,7 @@ public final class RdbExcerpt extends RdbScan {
 
     @Override
     public void aux(byte[] name, byte[] value) {
-        endRecord(databaseIsWanted);
+        endRecord(databaseIsWanted && auxFields.test(ByteText.of(name)));
     }
 
     @Override
@@ -121,6 +150,6 @@ public final class RdbExcerpt extends RdbScan {
 
     @Override
     public void definitions(List<byte[][]> commands) {
-        endRecord(true);
+        endRecord(definitionsAreWanted);
     }
 }

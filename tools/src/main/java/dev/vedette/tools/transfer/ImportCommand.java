@@ -96,9 +96,12 @@ public final class ImportCommand extends Tool {
                 access.with("--from-", fromUser, fromPasswordFile, fromTls, fromCaFile, fromCertificate, fromKey);
         try (ServerConnections nodes = new ServerConnections(connector, out);
                 ServerConnections others = new ServerConnections(otherAccess, out)) {
-            Side source = new Side(others, ConnectionOptions.parse(from), otherAccess);
+            Side source =
+                    new Side(others, others.connector().behindMasterPort(ConnectionOptions.parse(from)), otherAccess);
             Pipeline pipeline = new Pipeline(this, options, out);
-            Endpoint master = seed != null ? ConnectionOptions.parse(seed) : pipeline.lookUp(connector);
+            Endpoint master = seed != null
+                    ? connector.behindMasterPort(ConnectionOptions.parse(seed))
+                    : pipeline.lookUp(connector);
             pipeline.move(source, new Side(nodes, master, access), live, Summary.IMPORT);
             return 0;
         }

@@ -5,6 +5,7 @@ import dev.vedette.tools.connection.SearchIndexes;
 import dev.vedette.tools.disk.Staging;
 import dev.vedette.tools.servers.ConnectedReplicas;
 import dev.vedette.tools.servers.Patience;
+import dev.vedette.tools.transfer.check.GroupUsers;
 import dev.vedette.tools.transfer.check.SourceSurvey;
 import dev.vedette.tools.transfer.check.UserCheck;
 import dev.vedette.tools.transfer.copy.IndexCopy;
@@ -134,6 +135,7 @@ final class LiveTransfer implements Transfer {
 
     @Override
     public void copy() throws ToolException {
+        copyUsers();
         Staging snapshots = createSpool();
         copy.deferWrites(this::prepareTarget);
         copy.start(snapshots);
@@ -155,6 +157,13 @@ final class LiveTransfer implements Transfer {
             }
         }
         copy.catchUp();
+    }
+
+    private void copyUsers() throws ToolException {
+        GroupUsers users = GroupUsers.of(source, target);
+        if (users != null) {
+            users.copy(out);
+        }
     }
 
     /** The Verify step waits for a replica's full sync, which must not prolong the outage. */
@@ -230,6 +239,9 @@ final class LiveTransfer implements Transfer {
     @Override
     public void fence() throws ToolException {
         requireUsable();
+        if (options.follow) {
+            copyUsers();
+        }
         if (options.fences()) {
             destination.requireComplete(omissions());
             destination.continuity().watchEviction();

@@ -12,10 +12,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks that the target has the source's ACL users. They are not copied, so their clients could not log in after the cut-over. */
+/** Checks that the target has the source's ACL users. Only a sharded group gets copies, so their clients could not log in after the cut-over. */
 public record UserCheck(Side source, List<Member> shards, TransferTarget target, Findings findings) {
 
     public void run() throws ToolException {
+        GroupUsers copied = GroupUsers.of(source, target);
+        if (copied != null && copied.check(findings)) {
+            return;
+        }
         Set<String> needed = new TreeSet<>();
         for (Member shard : shards) {
             Reply users = source.nodes().queryIfAllowed(shard.address(), "ACL", "USERS");

@@ -1,4 +1,4 @@
-package dev.vedette.tools.backup;
+package dev.vedette.tools.snapshot;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;

@@ -1,4 +1,4 @@
-package dev.vedette.tools.backup;
+package dev.vedette.tools.snapshot;
 
 import static dev.vedette.tools.connection.ServerReader.text;
 
