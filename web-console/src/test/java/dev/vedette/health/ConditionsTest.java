@@ -92,6 +92,19 @@ class ConditionsTest {
     }
 
     @Test
+    void theSentinelOfAShardedNodeIsNotIdleAndTellsOfChangesAndProblems() {
+        String sharded = "# Sentinel|sentinel_masters:0|node_shards:3|node_sentinels:" + SENTINEL;
+        report(SENTINEL, NodeStatus.SENTINEL, sharded);
+        assertEquals(List.of("checking"), codes());
+
+        report(
+                SENTINEL,
+                NodeStatus.SENTINEL,
+                sharded + "|node_change:Changing to 3 shards.|node_problem:Port 6380 is in use");
+        assertEquals(List.of("server-not-started", "group-changing"), codes());
+    }
+
+    @Test
     void nothingIsWrongWithAHealthyFamily() {
         family("", "", "");
 

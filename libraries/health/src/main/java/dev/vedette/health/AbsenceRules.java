@@ -30,7 +30,11 @@ final class AbsenceRules {
     static List<Condition> of(DeploymentView view, List<FamilyGroup> groups, Set<String> blamed) {
         AbsenceRules rules = new AbsenceRules(view);
         Set<String> covered = new HashSet<>(blamed);
-        groups.stream().filter(FamilyGroup::isOfNodes).forEach(group -> rules.hosts(group, covered));
+        groups.stream()
+                .filter(FamilyGroup::isOfNodes)
+                .forEach(group -> rules.hosts(
+                        group.hosts(), Stream.concat(group.servers().stream(), group.sentinels().stream()), covered));
+        rules.hosts(shardedHosts(view), view.nodes().stream(), covered);
         Predicate<NodeView> missing = node -> !node.isKnownAlive() && !covered.contains(node.id());
         Predicate<NodeView> mentioned = node -> node.via() == NodeView.Via.MENTION;
         rules.add(Severity.WARN, "node-silent", missing.and(NodeView::silent));
@@ -42,16 +46,26 @@ final class AbsenceRules {
         rules.add(
                 Severity.WARN,
                 "sentinel-idle",
-                node -> !node.silent() && node.info().number("sentinel_masters", -1) == 0);
+                node -> !node.silent()
+                        && node.info().number("sentinel_masters", -1) == 0
+                        && node.info().text("node_shards").isEmpty());
         view.families().forEach(rules::dissent);
         return rules.found;
     }
 
-    /** Reports the hosts whose server and sentinel are both unreachable, and adds those processes to {@code covered}. */
-    private void hosts(FamilyGroup group, Set<String> covered) {
-        Map<String, List<NodeView>> byHost = Stream.concat(group.servers().stream(), group.sentinels().stream())
-                .collect(Collectors.groupingBy(node -> NodeId.host(node.id())));
-        List<String> hosts = group.hosts().stream()
+    private static List<String> shardedHosts(DeploymentView view) {
+        return view.nodes().stream()
+                .filter(NodeView::isReporting)
+                .flatMap(node -> node.shardedSentinels().stream())
+                .map(NodeId::host)
+                .distinct()
+                .toList();
+    }
+
+    /** Reports the hosts of a group whose servers and sentinel are all unreachable, and adds those processes to {@code covered}. */
+    private void hosts(List<String> members, Stream<NodeView> processes, Set<String> covered) {
+        Map<String, List<NodeView>> byHost = processes.collect(Collectors.groupingBy(node -> NodeId.host(node.id())));
+        List<String> hosts = members.stream()
                 .filter(host -> byHost.getOrDefault(host, List.of()).stream().noneMatch(NodeView::isKnownAlive))
                 .toList();
         if (hosts.isEmpty()) {
@@ -66,7 +80,7 @@ final class AbsenceRules {
         found.add(Condition.worded(
                 Severity.WARN,
                 "node-silent",
-                2 * hosts.size() < group.hosts().size() ? "host-silent" : "host-silent.majority",
+                2 * hosts.size() < members.size() ? "host-silent" : "host-silent.majority",
                 ids,
                 "hosts",
                 TextFormats.listed(hosts),

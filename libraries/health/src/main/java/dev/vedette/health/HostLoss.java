@@ -76,7 +76,10 @@ final class HostLoss {
         // If one host runs everything, its loss is always fatal, so the processes count instead.
         Function<NodeView, String> unit =
                 processes().map(HostLoss::host).distinct().count() > 1 ? HostLoss::host : NodeView::id;
-        Function<NodeView, String> started = group.isOfNodes() ? HostLoss::host : NodeView::id;
+        Function<NodeView, String> started =
+                group.isOfNodes() || group.servers().stream().anyMatch(NodeView::isShardOfNode)
+                        ? HostLoss::host
+                        : NodeView::id;
         List<String> critical = critical(unit);
         List<String> names = absent.stream().map(started).distinct().toList();
         return critical.isEmpty()

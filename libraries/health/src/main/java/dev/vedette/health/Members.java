@@ -31,9 +31,10 @@ record Members(
     static Members of(DeploymentView all) {
         List<ShardMap> maps = all.shardMaps();
         Set<String> mapped = ShardMap.idsOf(maps);
-        List<NodeView> spares = all.spares();
+        List<NodeView> spares =
+                all.spares().stream().filter(node -> !node.isShardOfNode()).toList();
         List<NodeView> undecided = all.nodes().stream()
-                .filter(node -> !maps.isEmpty() && node.isResponsive() && node.isClusterNode())
+                .filter(node -> !maps.isEmpty() && node.isResponsive() && node.isClusterNode() && !node.isShardOfNode())
                 .filter(node -> !mapped.contains(node.id()) && node.probed().equals(Probed.NOTHING))
                 .toList();
         Set<String> outside = new HashSet<>();
@@ -43,6 +44,10 @@ record Members(
                     .filter(master -> master.via() == NodeView.Via.MENTION && !mapped.contains(master.id()))
                     .ifPresent(master -> outside.add(master.id()));
         });
+        // A sharded group stops a server as soon as its copy has moved.
+        all.nodes().stream()
+                .filter(node -> !maps.isEmpty() && node.isShardOfNode() && !mapped.contains(node.id()))
+                .forEach(node -> outside.add(node.id()));
         DeploymentView view = all.without(outside);
         List<FamilyGroup> groups = FamilyGroup.of(view);
         Set<String> withSlots = maps.stream()

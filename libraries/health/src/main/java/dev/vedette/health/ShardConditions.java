@@ -65,6 +65,7 @@ final class ShardConditions {
                         node.isResponsive() && maps.contains(node.probed().shards()))
                 .forEach(node -> voters(found, node, view));
         spares(found, members.spares());
+        nodes(found, view.nodes().stream().filter(NodeView::isResponsive).toList());
         add(
                 found,
                 Severity.UNKNOWN,
@@ -91,6 +92,24 @@ final class ShardConditions {
                                 !shard.slots().isEmpty() && shard.members().size() == 1)
                         .map(shard -> shard.members().getFirst().id()));
         return found;
+    }
+
+    /** Passes on what the nodes of a sharded group say about its changes, and about servers that they cannot start. */
+    private static void nodes(List<Condition> found, List<NodeView> responsive) {
+        responsive.stream()
+                .filter(node -> !node.info().text("node_problem").isEmpty())
+                .forEach(node -> found.add(Condition.of(
+                        Severity.WARN,
+                        "server-not-started",
+                        List.of(node.id()),
+                        "error",
+                        node.info().text("node_problem"))));
+        responsive.stream()
+                .map(node -> node.info().text("node_change"))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .ifPresent(
+                        text -> found.add(Condition.of(Severity.INFO, "group-changing", List.of(), "progress", text)));
     }
 
     /** A server that was down while its shard was removed has not been reset. */

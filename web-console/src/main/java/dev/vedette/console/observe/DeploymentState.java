@@ -19,8 +19,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -237,8 +239,9 @@ public final class DeploymentState {
                 && nodes.size() < NODES_MAX
                 && (problem.equals(NodeView.UNTRUSTED) || listed(nowMillis).contains(id))) {
             boolean sentinel = memberLists.values().stream()
-                    .flatMap(memberList -> memberList.sentinels().stream())
-                    .anyMatch(entry -> entry.id().equals(id));
+                            .flatMap(memberList -> memberList.sentinels().stream())
+                            .anyMatch(entry -> entry.id().equals(id))
+                    || ShardedHosts.sentinels(nodes.values()).anyMatch(id::equals);
             TrackedNode listed =
                     new TrackedNode(id, address, sentinel ? NodeStatus.SENTINEL : NodeStatus.SERVER, NodeView.Via.POLL);
             listed.silent = true;
@@ -338,7 +341,12 @@ public final class DeploymentState {
         Stream<String> running = nodes.values().stream()
                 .filter(node -> !node.silent && node.info.number("cluster_enabled", 0) == 1)
                 .map(node -> node.id);
-        return Stream.concat(running, inShardMaps(nowMillis))
+        return Stream.of(
+                        running,
+                        inShardMaps(nowMillis),
+                        ShardedHosts.seeds(nodes.values()),
+                        ShardedHosts.sentinels(nodes.values()))
+                .flatMap(Function.identity())
                 .distinct()
                 .filter(id -> !isOnBus(id, nowMillis))
                 .limit(NODES_MAX)
@@ -403,8 +411,13 @@ public final class DeploymentState {
 
     /** Removes the unreachable nodes that are no longer members, or have been unreachable for too long. */
     private void forgetRetired(long nowMillis) {
-        Set<String> listed = Stream.concat(
-                        memberLists.values().stream().flatMap(MemberList::ids), inShardMaps(nowMillis))
+        List<String> sentinels = ShardedHosts.sentinels(nodes.values()).toList();
+        sentinels.stream().map(nodes::get).filter(Objects::nonNull).forEach(node -> node.kind = NodeStatus.SENTINEL);
+        Set<String> listed = Stream.of(
+                        memberLists.values().stream().flatMap(MemberList::ids),
+                        inShardMaps(nowMillis),
+                        sentinels.stream())
+                .flatMap(Function.identity())
                 .collect(Collectors.toSet());
         nodes.values().stream().filter(node -> listed.contains(node.id)).forEach(node -> node.listedMillis = nowMillis);
         if (hasShardMap() && nodes.values().stream().anyMatch(node -> node.silent)) {

@@ -42,6 +42,9 @@ record ClusterTasks(
 
     Task of(Operation operation, ApiRequest request) {
         NodeView seed = nodes.get(request.text("node"));
+        if (seed.isShardOfNode() && operation != Operation.BACKUP) {
+            throw new Refusal(409, Message.of("shards.of-nodes"));
+        }
         List<String> arguments = switch (operation) {
             case REBALANCE -> List.of();
             case ADD_SHARD -> addresses(request.text("addresses"));

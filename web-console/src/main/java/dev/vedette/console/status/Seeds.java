@@ -1,6 +1,7 @@
 package dev.vedette.console.status;
 
 import dev.vedette.client.Connection;
+import dev.vedette.client.ShardedGroups;
 import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.NodeConnector;
 import dev.vedette.console.observe.NodePoller;
@@ -17,6 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -68,6 +70,11 @@ record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins, TrustedHos
     }
 
     private Future<Member> identify(String address) {
+        return identify(address, true);
+    }
+
+    /** @param followsSign whether to go on to the server that the master port of a sharded group names */
+    private Future<Member> identify(String address, boolean followsSign) {
         Future<Member> member = Future.failedFuture("no credentials");
         for (NodeLogin login : trusted.includes(address) ? logins.at(address) : List.of(Credentials.NONE)) {
             member = member.recover(_ -> connected(address, login, connection -> connection.send(List.of("INFO")))
@@ -76,8 +83,15 @@ record Seeds(Vertx vertx, NodeConnector connector, NodeLogins logins, TrustedHos
                             : Future.succeededFuture(
                                     new Member(address, login, InfoFields.parse(String.valueOf(reply.text()))))));
         }
-        return member.recover(
-                cause -> Future.failedFuture(address + ": " + NodePoller.describe(String.valueOf(cause.getMessage()))));
+        return member.recover(cause -> {
+            String seed = followsSign ? ShardedGroups.seedIn(cause.getMessage()) : null;
+            if (seed == null) {
+                return Future.failedFuture(address + ": " + NodePoller.describe(String.valueOf(cause.getMessage())));
+            }
+            // The port could as well have forwarded the password to that server.
+            Optional.of(seed).filter(_ -> trusted.includes(address)).ifPresent(trusted::add);
+            return identify(seed, false);
+        });
     }
 
     /** Trusts the hosts of a group of nodes. Unlike a hello or a replica's announcement, no client can forge its membership. */

@@ -109,6 +109,16 @@ public record NodeView(
         return info.number("cluster_enabled", 0) == 1;
     }
 
+    /** Returns whether this is a server of a sharded group of nodes. */
+    public boolean isShardOfNode() {
+        return !info.text("cluster_group_id").isEmpty();
+    }
+
+    /** Returns the sentinels of all hosts, if this is the sentinel of a sharded group's node. */
+    public List<String> shardedSentinels() {
+        return QuorumFields.addresses(info, "node_sentinels");
+    }
+
     /** The problem of a node that requires a password, on a host to which the console sends none. */
     public static final String UNTRUSTED = "NOAUTH The console sends its password only to trusted hosts.";
 
