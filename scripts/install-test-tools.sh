@@ -12,7 +12,7 @@ lacks() {
 }
 
 if [ "${1:-}" = --dry-run ]; then
-  for need in redis browser node openssl python jdk17 promtool flake8 mypy shellcheck actionlint helm eslint; do
+  for need in redis browser node openssl python jdk17 promtool flake8 mypy shellcheck actionlint helm redis_py eslint; do
     ! lacks $need || echo "Missing: $need"
   done
   exit 0
@@ -74,6 +74,9 @@ from_conda helm kubernetes-helm helm
 [ "${1:-}" != gradle ] || from_conda gradle gradle=9 gradle
 if [ "${1:-}" = celery ] && lacks celery && conda_install celery redis-py; then
   ln -sf "$prefix/bin/python" "$VEDETTE_TOOLS/bin/celery-python"
+fi
+if lacks redis_py && conda_install redis-py; then
+  ln -sf "$prefix/bin/python" "$VEDETTE_TOOLS/bin/redis-py-python"
 fi
 for linter in flake8 mypy shellcheck actionlint; do
   from_conda $linter $linter $linter

@@ -61,6 +61,9 @@ probe() {
     celery)
       remedy="Celery 5.6 or later. Install micromamba, and run scripts/install-test-tools.sh celery."
       celery-python -c 'import celery, redis; assert celery.VERSION[:2] >= (5, 6)' ;;
+    redis_py)
+      remedy="redis-py 7 or later. Install micromamba, and run 'make tools'."
+      redis-py-python -c 'import redis; assert redis.VERSION[0] >= 7' ;;
     gradle)
       remedy="Gradle 9.1 or later. Install it, or put micromamba on PATH."
       on_path gradle ;;

@@ -10,6 +10,7 @@ Kinds of deployment:
   mixed       quorum with one server and one sentinel of an earlier version; RELEASED_HOME names its built checkout
   shards      Vedette in cluster mode with write-quorum majority: three shards of three servers
   nodes       `vedette node` on three hosts. Each client knows one address: a master port, or `vedette forward` on its own host.
+  sharded     `vedette node --shards 3` on five hosts
 
 Needs root, iproute2, nftables and util-linux. All traffic stays in network namespaces that are removed on exit.
 Exits with status 1 if Vedette's history has an anomaly, or if a round could not be completed.
@@ -24,8 +25,9 @@ import time
 from dataclasses import replace
 from pathlib import Path
 
-from consistency.cases import CASES
+from consistency import cases as faults
 from consistency.rounds import Totals, run_round
+from consistency.sharded import SHARDED_CASES
 from fixture import slow_disk
 from fixture.cluster import Cluster
 from fixture.group import Group
@@ -34,8 +36,10 @@ from fixture.node_group import NodeGroup
 from fixture.program import Program, vedette
 from fixture.replicated import Layout, Replicated
 from fixture.resp import ErrorReply
+from fixture.sharded_group import ShardedGroup
 from fixture.waiting import Unmet
 
+CASES = faults.CASES | SHARDED_CASES
 PEER = os.environ.get("PEER") or "redis-server"
 RELEASED = vedette(Path(os.environ.get("RELEASED_HOME", "")).resolve())
 DOWN_AFTER_MS = 2000
@@ -47,7 +51,8 @@ KINDS = {"redis": Layout(Program("Redis", PEER)),
          "five": replace(QUORUM, servers=5),
          "mixed": replace(QUORUM, other_programs={"n2": RELEASED, "s2": RELEASED}),
          "shards": replace(QUORUM, shards=3),
-         "nodes": replace(QUORUM, nodes=True, hazelcast=True, directives=(), password="history")}
+         "nodes": replace(QUORUM, nodes=True, hazelcast=True, directives=(), password="history"),
+         "sharded": replace(QUORUM, nodes=True, shards=3, servers=5, directives=(), password="history")}
 # Controls show that the checker finds the anomalies that these kinds are known to have.
 CONTROLS = {"redis", "unconfirmed"}
 
@@ -58,7 +63,7 @@ def applies(case: str, kind: str) -> bool:
 
 def deploy(layout: Layout, network: Namespaces) -> Replicated:
     if layout.shards:
-        return Cluster(layout, network, keep=True)
+        return ShardedGroup(layout, network, keep=True) if layout.nodes else Cluster(layout, network, keep=True)
     return NodeGroup(layout, network, keep=True) if layout.nodes else Group(layout, network, keep=True)
 
 

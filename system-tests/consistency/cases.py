@@ -84,6 +84,14 @@ def has_sentinel_hosts(layout: Layout) -> bool:
     return not layout.shards and not layout.nodes
 
 
+def is_single_group(layout: Layout) -> bool:
+    return layout.nodes and not layout.shards
+
+
+def is_sharded_group(layout: Layout) -> bool:
+    return layout.nodes and layout.shards > 0
+
+
 def partition(this: Round) -> None:
     sentinels = [this.chosen_sentinel()] if has_sentinel_hosts(this.deployment.layout) else []
     this.fail_over_by_partition(this.links_around(this.master, *sentinels))
@@ -325,13 +333,13 @@ CASES = {
     "replace-replica": Case(replace_replica, has_sentinel_hosts),
     "kill-raft-leader": Case(kill_raft_leader, lambda layout: layout.quorum and has_sentinel_hosts(layout)),
     "hazelcast-split": Case(hazelcast_split, lambda layout: layout.hazelcast and not layout.shards),
-    "interrupted-merge": Case(interrupted_merge, lambda layout: layout.nodes),
+    "interrupted-merge": Case(interrupted_merge, is_single_group),
     "direct-links-cut": Case(direct_links_cut, lambda layout: not layout.shards),
-    "migration": Case(migration, lambda layout: layout.shards > 0),
+    "migration": Case(migration, lambda layout: layout.shards > 0 and not layout.nodes),
     "unplugged-host": Case(unplugged_host, lambda layout: layout.nodes),
-    "wiped-host": Case(wiped_host, lambda layout: layout.nodes),
-    "rolling-restart": Case(rolling_restart, lambda layout: layout.nodes),
-    "crash-all": Case(crash_all, lambda layout: layout.nodes),
-    "replace-host": Case(replace_host, lambda layout: layout.nodes),
+    "wiped-host": Case(wiped_host, is_single_group),
+    "rolling-restart": Case(rolling_restart, is_single_group),
+    "crash-all": Case(crash_all, is_single_group),
+    "replace-host": Case(replace_host, is_single_group),
     "pause": Case(pause),
 }

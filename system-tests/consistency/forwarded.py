@@ -35,7 +35,7 @@ class ForwardedWorkload(Workload):
                     if self.perform(name, node, connection, *self.choose(rng, tag, writes)) is Outcome.UNKNOWN:
                         break
 
-    def connect_to_master(self, source: str, node: str, timeout_s: float) -> Connection:
+    def connect_to_master(self, source: str, node: str, tag: str, timeout_s: float) -> Connection:
         connection = self.deployment.forwarders[source].connect(timeout_s)
         with connection.closed_on_failure():
             require(self.host_behind(connection) == node, f"the master port of {source} does not lead to {node}")

@@ -7,10 +7,11 @@ from pathlib import Path
 from fixture.replicated import Replicated
 from fixture.waiting import eventually, require
 
-from .cases import Case, Round
+from .cases import Case, Round, is_sharded_group
 from .checker import Anomaly, Kind, Values, check
 from .forwarded import ForwardedWorkload
 from .history import Operation, Outcome, tokens
+from .sharded import ShardedWorkload
 from .workload import Workload
 
 
@@ -39,7 +40,7 @@ class Totals:
 def run_round(deployment: Replicated, case: Case, name: str, number: int, rate: float,
               pause_s: float, least_s: float) -> tuple[list[Operation], list[Anomaly]]:
     """Raises Unmet if the fault has no effect, writes do not resume, or the replicas do not converge."""
-    clients = ForwardedWorkload if deployment.layout.nodes else Workload
+    clients = ShardedWorkload if is_sharded_group(deployment.layout) else ForwardedWorkload if deployment.layout.nodes else Workload
     workload = clients(deployment, f"{name}{number}", rate, case.local_writes)
     try:
         workload.await_progress()

@@ -49,9 +49,12 @@ class Workload:
         self.period_s = (ROAMING_CLIENTS + 2 * self.active_hosts()) / rate
         for number in range(ROAMING_CLIENTS):
             self.start_client(f"roaming{number}", CLIENT_HOST, deployment.tags[number % len(deployment.tags)], True)
-        for tag in deployment.tags:
-            for node in deployment.members(tag):
-                self.start_client(f"local-{node.host}", node.host, tag, local_writes)
+        self.start_local_clients()
+
+    def start_local_clients(self) -> None:
+        for tag in self.deployment.tags:
+            for node in self.deployment.members(tag):
+                self.start_client(f"local-{node.host}", node.host, tag, self.local_writes)
                 self.start_client(f"reader-{node.host}", node.host, tag, False)
 
     def active_hosts(self) -> int:
@@ -83,7 +86,7 @@ class Workload:
         while not self.stopping.is_set():
             try:
                 node = self.deployment.master(tag).host if source == CLIENT_HOST else source
-                with self.connect_to_master(source, node, ROAMING_TIMEOUT_S) as connection:
+                with self.connect_to_master(source, node, tag, ROAMING_TIMEOUT_S) as connection:
                     while not self.stopping.wait(rng.uniform(0, 2 * self.period_s)):
                         if self.perform(name, node, connection, *self.choose(rng, tag, writes)) is not Outcome.OK:
                             break
@@ -94,7 +97,7 @@ class Workload:
                 pass
             self.stopping.wait(RETRY_S if source == CLIENT_HOST else 5 * RETRY_S)
 
-    def connect_to_master(self, source: str, node: str, timeout_s: float) -> Connection:
+    def connect_to_master(self, source: str, node: str, tag: str, timeout_s: float) -> Connection:
         connection = self.deployment.nodes[node].connect(timeout_s, source)
         with connection.closed_on_failure():
             require(connection.call("ROLE")[0] == "master", f"{node} is not a master")
@@ -176,7 +179,7 @@ class IdleConnections:
         self.workload = workload
         self.tag = tag
         self.master = master
-        self.connections = [workload.connect_to_master(master, master, 2 * ROAMING_TIMEOUT_S) for _ in range(3)]
+        self.connections = [workload.connect_to_master(master, master, tag, 2 * ROAMING_TIMEOUT_S) for _ in range(3)]
         self.pending: list[tuple[Connection, list[Step], str, float]] = []
 
     def send(self) -> None:

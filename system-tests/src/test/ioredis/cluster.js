@@ -4,8 +4,8 @@
 const readline = require("node:readline");
 const { Cluster } = require("ioredis");
 
-const [port, timeout] = process.argv.slice(2).map(Number);
-const cluster = new Cluster([{ host: "127.0.0.1", port }], { redisOptions: { commandTimeout: timeout } });
+const { hostname: host, port, password } = new URL(process.argv[2]);
+const cluster = new Cluster([{ host, port }], { redisOptions: { password, commandTimeout: Number(process.argv[3]) } });
 cluster.on("error", (error) => process.stderr.write(`${error}\n`));
 
 readline.createInterface({ input: process.stdin }).on("line", async (line) => {

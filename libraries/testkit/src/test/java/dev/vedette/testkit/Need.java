@@ -27,6 +27,7 @@ public enum Need {
     PATCHED_REDIS,
     PROMTOOL,
     REDIS,
+    REDIS_PY,
     TIME_SLICES,
     UTIL_LINUX;
 
@@ -38,6 +39,7 @@ public enum Need {
             case "bash" -> BASH;
             case "node", "npm" -> NODE;
             case "promtool" -> PROMTOOL;
+            case "redis-py-python" -> REDIS_PY;
             case "script" -> UTIL_LINUX;
             default -> program.startsWith("redis-") ? REDIS : LINUX;
         };

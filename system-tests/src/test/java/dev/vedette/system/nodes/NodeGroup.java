@@ -29,10 +29,12 @@ public final class NodeGroup implements AutoCloseable {
     /** On every node's command line, even after the group has retired it. */
     public static final String FIRST_PASSWORD = "first-password";
 
-    final int serverPort = Ports.reserve();
+    /** The servers of a sharded node also use the next ports. */
+    public final int serverPort = Ports.range(8);
+
     final int sentinelPort = Ports.reserve();
     final int consolePort = Ports.reserve();
-    final int masterPort = Ports.reserve();
+    public final int masterPort = Ports.reserve();
     private final Path root;
     private final String subnet;
     private final List<RunningProgram> started = new ArrayList<>();
@@ -108,11 +110,15 @@ public final class NodeGroup implements AutoCloseable {
     }
 
     public RunningProgram stop(int node, String signal) throws IOException {
-        Objects.requireNonNull(running.get(node)).signal(signal);
+        signal(node, signal);
         return awaitExit(node);
     }
 
-    RunningProgram awaitExit(int node) throws IOException {
+    public void signal(int node, String signal) throws IOException {
+        Objects.requireNonNull(running.get(node)).signal(signal);
+    }
+
+    public RunningProgram awaitExit(int node) throws IOException {
         RunningProgram process = Objects.requireNonNull(running.remove(node));
         process.awaitExit();
         return process;
@@ -131,7 +137,8 @@ public final class NodeGroup implements AutoCloseable {
         return port;
     }
 
-    private Program.Result run(Object... arguments) throws IOException {
+    /** Runs a tool with the operator's password. */
+    public Program.Result run(Object... arguments) throws IOException {
         return Program.bin("vedette", arguments)
                 .in(root)
                 .env("REDISCLI_AUTH", password)
@@ -139,14 +146,14 @@ public final class NodeGroup implements AutoCloseable {
     }
 
     /** Runs {@code vedette group} at this node, and returns its output. */
-    String group(int status, int node, Object... arguments) throws IOException {
+    public String group(int status, int node, Object... arguments) throws IOException {
         Program.Result result = run("group", arguments, "--node", host(node) + ":" + sentinelPort);
         assertEquals(status, result.status(), result.output());
         return result.output();
     }
 
     /** Runs {@code vedette status --json} at the first member's master port. */
-    JsonObject status(int status, Object... options) throws IOException {
+    public JsonObject status(int status, Object... options) throws IOException {
         Program.Result result = run("status", host(members().getFirst()) + ":" + masterPort, "--json", options);
         assertEquals(status, result.status(), result.output());
         return new JsonObject(result.out());
@@ -180,7 +187,7 @@ public final class NodeGroup implements AutoCloseable {
     }
 
     /** Returns the text of the last reply, or of the first error. */
-    String call(int node, int port, List<String> login, String... command) throws IOException {
+    public String call(int node, int port, List<String> login, String... command) throws IOException {
         try (TestClient client = new TestClient(new Socket(host(node), port))) {
             Reply reply =
                     client.call(Stream.concat(Stream.of("AUTH"), login.stream()).toArray(String[]::new));

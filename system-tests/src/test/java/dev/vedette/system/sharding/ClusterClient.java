@@ -1,5 +1,6 @@
 package dev.vedette.system.sharding;
 
+import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.NpmProject;
 import dev.vedette.testkit.Program;
 import io.lettuce.core.RedisURI;
@@ -15,12 +16,15 @@ import io.vertx.redis.client.Request;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.util.JedisURIHelper;
 
 /**
  * One library's cluster client. Each is given a single seed node and finds the others itself.
@@ -39,12 +43,22 @@ record ClusterClient(String name, Setter set, Getter get, Runnable close) {
         String call(String key) throws Exception;
     }
 
-    static ClusterClient jedis(int port) {
-        RedisClusterClient client = RedisClusterClient.create(new HostAndPort("127.0.0.1", port));
+    static ClusterClient jedis(URI seed) {
+        RedisClusterClient client = RedisClusterClient.builder()
+                .nodes(Set.of(JedisURIHelper.getHostAndPort(seed)))
+                .clientConfig(DefaultJedisClientConfig.builder()
+                        .password(JedisURIHelper.getPassword(seed))
+                        .build())
+                .build();
         return new ClusterClient("Jedis", client::set, key -> String.valueOf(client.get(key)), client::close);
     }
 
-    static ClusterClient lettuce(int port) {
+    /** Has only default options. */
+    static ClusterClient lettuce(URI seed) {
+        return lettuce(io.lettuce.core.cluster.RedisClusterClient.create(RedisURI.create(seed)));
+    }
+
+    static ClusterClient refreshingLettuce(int port) {
         var client = io.lettuce.core.cluster.RedisClusterClient.create(RedisURI.builder()
                 .withHost("127.0.0.1")
                 .withPort(port)
@@ -57,6 +71,10 @@ record ClusterClient(String name, Setter set, Getter get, Runnable close) {
                 // Lettuce would refuse a redirection to a node that has joined since its last refresh.
                 .validateClusterNodeMembership(false)
                 .build());
+        return lettuce(client);
+    }
+
+    private static ClusterClient lettuce(io.lettuce.core.cluster.RedisClusterClient client) {
         RedisAdvancedClusterCommands<String, String> commands = client.connect().sync();
         return new ClusterClient("Lettuce", commands::set, key -> String.valueOf(commands.get(key)), client::shutdown);
     }
@@ -76,10 +94,22 @@ record ClusterClient(String name, Setter set, Getter get, Runnable close) {
     }
 
     /** Runs src/test/ioredis/cluster.js. */
-    static ClusterClient ioredis(int port) throws Exception {
+    static ClusterClient ioredis(URI seed) throws Exception {
         Path script = NpmProject.install("ioredis", "cluster.js");
-        Process process =
-                Program.of("node", script, port, TIMEOUT_MILLIS).startPiped(script.resolveSibling("stderr-cluster"));
+        return script(
+                "ioredis",
+                Program.of("node", script, seed, TIMEOUT_MILLIS),
+                script.resolveSibling("stderr-cluster-" + seed.getPort()));
+    }
+
+    static ClusterClient redisPy(URI seed, Path directory) throws Exception {
+        Path script = Checkout.file("system-tests/src/test/redis-py/cluster_client.py");
+        return script("redis-py", Program.of("redis-py-python", script, seed), directory.resolve("stderr-redis-py"));
+    }
+
+    /** The script reads one command per line, and prints "ok REPLY" or "failed REASON". */
+    private static ClusterClient script(String name, Program program, Path errors) throws IOException {
+        Process process = program.startPiped(errors);
         Writer commands = process.outputWriter(StandardCharsets.UTF_8);
         BufferedReader replies = process.inputReader(StandardCharsets.UTF_8);
         Getter command = line -> {
@@ -87,12 +117,12 @@ record ClusterClient(String name, Setter set, Getter get, Runnable close) {
             commands.flush();
             String reply = replies.readLine();
             if (reply == null || !reply.startsWith("ok ")) {
-                throw new IOException("ioredis: " + reply);
+                throw new IOException(name + ": " + reply);
             }
             return reply.substring("ok ".length());
         };
         return new ClusterClient(
-                "ioredis",
+                name,
                 (key, value) -> command.call("SET " + key + " " + value),
                 key -> command.call("GET " + key),
                 () -> process.destroyForcibly().onExit().join());

@@ -11,6 +11,7 @@ import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +36,11 @@ class ClusterClientsIT {
         try (Deployment cluster = new Deployment(directory)) {
             List<Node> nodes = new ArrayList<>(RedisCli.create(cluster.startClusterNodes(6), 3));
             Node seed = nodes.getFirst();
-            writers.add(new VerifyingWriter(ClusterClient.jedis(seed.port())));
-            writers.add(new VerifyingWriter(ClusterClient.lettuce(seed.port())));
+            URI url = URI.create("redis://" + seed.address());
+            writers.add(new VerifyingWriter(ClusterClient.jedis(url)));
+            writers.add(new VerifyingWriter(ClusterClient.refreshingLettuce(seed.port())));
             writers.add(new VerifyingWriter(ClusterClient.vertx(seed.port())));
-            writers.add(new VerifyingWriter(ClusterClient.ioredis(seed.port())));
+            writers.add(new VerifyingWriter(ClusterClient.ioredis(url)));
             writers.forEach(VerifyingWriter::awaitProgress);
 
             // redis-cli does not wait until the cluster can lose a voter.
