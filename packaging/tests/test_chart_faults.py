@@ -12,7 +12,7 @@ class ChartFaultsTest(ChartCase):
             self.assertIn("disruption budget", self.space.evict("vedette-1" if pod == "vedette-0" else "vedette-0").stdout)
 
     def survive_faults(self, values: str, pods: int, write_quorum: bool) -> None:
-        cluster = "mode=cluster" in values
+        cluster = "mode=cluster" in values or "server.shards" in values
         with self.namespace() as space:
             self.deploy(self.helm(f"{values},console.enabled=false"), pods)
             self.assertEqual({}, space.restarts())
@@ -32,6 +32,9 @@ class ChartFaultsTest(ChartCase):
 
     def test_faults_in_nodes_mode(self) -> None:
         self.survive_faults("mode=nodes", pods=3, write_quorum=True)
+
+    def test_faults_in_sharded_nodes(self) -> None:
+        self.survive_faults("mode=nodes,server.shards=3", pods=3, write_quorum=True)
 
     def test_faults_in_standalone_mode(self) -> None:
         self.survive_faults("mode=standalone", pods=1, write_quorum=False)

@@ -38,6 +38,18 @@ class ChartNodesTest(ChartCase):
             self.assertEqual(founders, {pod["metadata"]["uid"] for pod in space.pods().values()})
             self.assert_fails("cannot change to quorum mode", *self.upgrade("--set=mode=quorum"))
 
+    def test_sharded_nodes_scaling(self) -> None:
+        with self.namespace(tls=True) as space:
+            self.deploy(self.helm("mode=nodes,console.enabled=false,backup.enabled=true,server.shards=2"), pods=3)
+            founders = {pod["metadata"]["uid"] for pod in space.pods().values()}
+            self.assertEqual("OK", self.cli("client", "-c", "-h", "vedette-client", "set", "kept", "yes"))
+            for command, pods, shards in [(self.upgrade("--set=server.replicas=4,server.shards=4"), 4, 4), (self.rollback(1), 3, 2)]:
+                with writing(self, f"scaling to {shards} shards on {pods} pods", cluster=True, pause_seconds_max=30):
+                    self.deploy(command, pods)
+                self.assertEqual((pods, shards), tuple(self.sentinel("node", "show").count(word) for word in ("host ", " slots, ")))
+            self.assertEqual(founders, {pod["metadata"]["uid"] for pod in space.pods().values()})
+            self.assert_backs_up(b"kept")
+
     def test_nodes_with_tls_and_a_changed_password(self) -> None:
         with self.namespace(tls=True) as space:
             self.deploy([*self.helm("mode=nodes"), *self.all_options()], pods=3)

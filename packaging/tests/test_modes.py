@@ -87,6 +87,13 @@ class ModesTest(unittest.TestCase):
             self.assert_refused(f"cannot change to {other} mode without losing data. Set mode={mode}",
                                 "--is-upgrade", f"--set=mode={other}")
 
+    def test_a_release_stays_sharded_or_unsharded(self) -> None:
+        self.install("nodes")
+        self.assert_refused("cannot change from or to 0", "--is-upgrade", "--set=server.shards=3")
+        self.install("nodes,server.shards=3")
+        self.assert_refused("cannot change from or to 0", "--is-upgrade")
+        checked(self.helm("--is-upgrade", "--set=server.shards=1"))
+
     def test_sentinel_mode_can_become_quorum_mode_on_request(self) -> None:
         self.install("sentinel")
         self.assertIn("write-quorum majority", checked(self.helm("--is-upgrade", "--set=mode=quorum")))

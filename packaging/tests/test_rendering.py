@@ -91,12 +91,22 @@ class RenderingTest(unittest.TestCase):
                 self.assertIn("CronJob/vedette-backup", objects)
                 self.assertEqual(render(option), objects)
 
+    def test_a_change_of_the_shard_count_runs_a_job_and_restarts_no_pod(self) -> None:
+        three, five = (render(f"--set=server.shards={count}") for count in (3, 5))
+        self.assertEqual(three["StatefulSet/vedette"], five["StatefulSet/vedette"])
+        self.assertEqual("5", five["ConfigMap/vedette"]["data"]["shards"])
+        self.assertEqual(["vedette", "group", "set", "shards", "5"],
+                         five["Job/vedette-shards"]["spec"]["template"]["spec"]["containers"][0]["args"][:5])
+        self.assertEqual([True, False], [f"Service/vedette-{name}" in five for name in ("client", "master")])
+
     def test_unsafe_values_are_refused(self) -> None:
         for values, message in [("mode=quorum,server.persistence.enabled=false", "needs server.persistence"),
                                 ("mode=quorum,server.replicas=2", "at least 3"), ("tls.enabled=true", "needs tls.existingSecret"),
                                 ("mode=nodes,server.replicas=2", "at least 3"), ("mode=nodes,server.persistence.enabled=false", "needs"),
                                 ("mode=nodes,server.config=ACLFILE a", "password"),
                                 ("mode=nodes,server.config=hz 5\nuser default on nopass", "password"),
+                                ("mode=quorum,server.shards=3", "needs mode=nodes"), ("server.shards=33", "at most 32"),
+                                ("server.shards=1,server.replicas=4", "without a server"), ("server.shards=-1", "shards"),
                                 ("mode=shards", "mode"), ("sentinel.replica=3", "replica"), ("backup.keep=0", "keep"),
                                 (r"server.podLabels.vedette\.dev/role=master", "cannot set"),
                                 ("server.extraVolumes[0].name=data", "extraVolumes")]:

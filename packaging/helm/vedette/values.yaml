@@ -44,6 +44,9 @@ tls:
 server:
   # The number of servers in nodes, sentinel and quorum mode, including the master.
   replicas: 3
+  # Nodes mode only. Above 0, the pods form a Redis Cluster with this many shards of three copies each, for cluster clients.
+  # An upgrade changes the number, but not from or to 0.
+  shards: 0
   # Lines for redis.conf, which override the chart's. They cannot change the default user's password.
   config: ""
   javaOptions: ""

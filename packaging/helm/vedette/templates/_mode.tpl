@@ -75,3 +75,8 @@ default. Only the other modes write /data/redis.conf. A rolling update stops at 
   terminationMessagePolicy: FallbackToLogsOnError
   {{- include "vedette.container" . | nindent 2 }}
 {{- end }}
+
+{{/* Not empty if clients must use the cluster protocol. */}}
+{{- define "vedette.isSharded" -}}
+{{- if or .Values.server.shards (eq (include "vedette.mode" .) "cluster") }}yes{{ end -}}
+{{- end }}

@@ -21,6 +21,9 @@ address while DNS caches still have the previous one.
     - node
     # The first three pods found the group, and later ones join it. So scaling restarts no pod.
     - --peers={{ include "vedette.nodeHosts" (list . 3) | replace " " "," }},$(NAME)
+    {{- if .Values.server.shards }}
+    - --shards=$(SHARDS)
+    {{- end }}
     - --instance-id=$(POD_UID)
     - --master-name={{ .Values.sentinel.masterName }}
     - --down-after-milliseconds={{ int .Values.sentinel.downAfterMilliseconds | default "auto" }}
@@ -63,6 +66,11 @@ address while DNS caches still have the previous one.
       valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
     - {name: NAME, value: "$(POD).{{ include "vedette.nodeDomain" . }}"}
     - {name: HEALTH_PORT, value: "9121"}
+    {{- if .Values.server.shards }}
+    # Only the first start uses the number, so a change restarts no pod.
+    - name: SHARDS
+      valueFrom: {configMapKeyRef: {name: {{ include "vedette.name" . }}, key: shards}}
+    {{- end }}
     {{- include "vedette.serverEnv" . | nindent 4 }}
   ports:
     - {name: master, containerPort: 6390}

@@ -1,5 +1,5 @@
-{{- if eq (include "vedette.mode" .) "cluster" }}
 {{- $name := include "vedette.name" . }}
+{{- if include "vedette.isSharded" . }}
 # The first contact for cluster clients: any ready server.
 apiVersion: v1
 kind: Service
@@ -8,6 +8,8 @@ spec:
   selector: {{- include "vedette.selector" (list . "server") | nindent 4 }}
   ports:
     - {name: redis, port: 6379}
+{{- end }}
+{{- if eq (include "vedette.mode" .) "cluster" }}
 ---
 # Creates, finishes or extends the cluster. It is not a hook: with --wait, hooks run only once the servers are ready, and
 # those are ready only once they have joined.

@@ -17,6 +17,9 @@ metadata: {{- include "vedette.metadata" (list . "" "config") | nindent 2 }}
 data:
   # The master address, host names and passwords are added at each start.
   redis.conf: | {{- include "vedette.redisConf" . | nindent 4 }}
+  {{- with .Values.server.shards }}
+  shards: "{{ int . }}"
+  {{- end }}
   {{- if include "vedette.hasSentinels" . }}
   sentinel.conf: | {{- include "vedette.sentinelConf" . | nindent 4 }}
   {{- end }}

@@ -1,5 +1,5 @@
 {{- $name := include "vedette.name" . }}
-{{- if and .Values.masterService.enabled (ne (include "vedette.mode" .) "cluster") }}
+{{- if and .Values.masterService.enabled (not (include "vedette.isSharded" .)) }}
 # The current master, for clients without Sentinel support.
 apiVersion: v1
 kind: Service

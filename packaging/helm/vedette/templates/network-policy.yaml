@@ -14,7 +14,12 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: {{ $name }}
+    {{- if .Values.server.shards }}
+    # A pod's servers, and its master port.
+    - ports: [{port: 6379, endPort: 6411}, {port: 26379}]
+    {{- else }}
     - ports: [{port: 6379}, {port: 26379}{{ if eq (include "vedette.mode" .) "nodes" }}, {port: 6390}{{ end }}]
+    {{- end }}
       {{- with .Values.networkPolicy.clients }}
       from:
         {{- toYaml . | nindent 8 }}
