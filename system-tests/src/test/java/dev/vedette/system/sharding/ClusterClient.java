@@ -53,9 +53,11 @@ record ClusterClient(String name, Setter set, Getter get, Runnable close) {
         return new ClusterClient("Jedis", client::set, key -> String.valueOf(client.get(key)), client::close);
     }
 
-    /** Has only default options. */
+    /** Has the default cluster options. */
     static ClusterClient lettuce(URI seed) {
-        return lettuce(io.lettuce.core.cluster.RedisClusterClient.create(RedisURI.create(seed)));
+        RedisURI uri = RedisURI.create(seed);
+        uri.setTimeout(Duration.ofMillis(TIMEOUT_MILLIS));
+        return lettuce(io.lettuce.core.cluster.RedisClusterClient.create(uri));
     }
 
     static ClusterClient refreshingLettuce(int port) {

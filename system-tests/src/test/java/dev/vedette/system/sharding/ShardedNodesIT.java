@@ -65,14 +65,15 @@ class ShardedNodesIT {
         assertTrue(group.group(0, 2, "set", "shards", 3).contains("The group has 3 shards."));
         assertNoErrors("a join and a third shard");
         group.stop(1, "KILL");
-        awaitWrites("a lost host");
+        // Lettuce reads the topology again only after 30 s, so it gets the time of the removal too.
+        writers.stream().filter(writer -> !writer.toString().equals("Lettuce")).forEach(VerifyingWriter::awaitProgress);
         group.group(0, 2, "remove", group.host(1));
-        awaitWrites("its removal");
         Eventually.match(
                 "each host has one master",
                 () -> NodeGroup.nodesWhere(group.awaitHealthy(), "role", "master"),
                 List.of(2, 3, 4)::equals);
         assertTrue(group.group(4, 2, "remove", group.host(3)).contains("three"));
+        awaitWrites("a lost host and its removal");
         verifyWriters();
 
         tool("backup", "all.rdb");
