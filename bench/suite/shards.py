@@ -67,7 +67,7 @@ def write_rate(system: System, seconds: float) -> float:
 
 
 def move_gap_ms(system: System, number: int) -> float:
-    tag = system.tags[0]
+    tag = system.tags[-1]  # a new shard always gets the highest slots
     source = system.master(tag)
     traffic.feed(source, (encode("SET", f"{{{tag}}}{key}", production.VALUE) for key in range(MOVED_KEYS)))
     with Writer(lambda: system.master(tag), 0.001, tag=tag) as writer:
