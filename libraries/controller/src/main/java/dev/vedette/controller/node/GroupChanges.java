@@ -73,6 +73,9 @@ public final class GroupChanges {
         /** Whether a proposal may have been committed. A refusal would then be untrue. */
         private boolean inDoubt;
 
+        /** A map of at least this version has every change from before the request. A sharded group may never stop changing. */
+        private long currentVersion = Long.MAX_VALUE;
+
         Attempt(Plan plan) {
             this.plan = plan;
         }
@@ -105,13 +108,17 @@ public final class GroupChanges {
                     return Future.succeededFuture("");
                 } else if (!image.view().adopted()) {
                     return adopt(image);
+                } else if (change == null && image.view().mapVersion() >= currentVersion) {
+                    endMs = platform.nowMs() + APPLY_MS;
+                    return awaitApplied(image.group().revision());
                 }
                 // This voter's map may be outdated, so even "no change" needs a commit.
                 return propose(
                         change == null ? new MapChange.RaiseFeatureLevel(FeatureLevel.GROUP) : change, verdict -> {
                             if (change == null
                                     && verdict.version() > image.view().mapVersion()) {
-                                return retry("The group keeps changing.");
+                                currentVersion = Math.min(currentVersion, verdict.version());
+                                return retry("This node's map is outdated.");
                             }
                             endMs = platform.nowMs() + APPLY_MS;
                             return awaitApplied(image.group().revision() + (change == null ? 0 : 1));
