@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param risks the impairments that it has, has recently had, or is close to
  * @param member its {@code write-quorum-member}
  * @param slowReplicas the replicas that it considers slow as their master
- * @param unclaimed true while it should fsync each write, but its data would not count after a crash, as before its first AOF is complete
- * @param redirecting true if it is a sharded node's server, and has just replied MOVED
+ * @param placing null unless it is a server of a sharded node
  */
 public record Fitness(
         @Nullable Impairment impairment,
@@ -22,5 +21,21 @@ public record Fitness(
         List<Impairment> risks,
         boolean member,
         List<Copy> slowReplicas,
-        boolean unclaimed,
-        boolean redirecting) {}
+        @Nullable Placing placing) {
+
+    /**
+     * What the voters must know before they move a copy.
+     *
+     * @param unclaimed true while it should fsync each write, but its data would not count after a crash, as before its first AOF is complete
+     * @param redirecting true if it has just replied MOVED
+     */
+    public record Placing(boolean unclaimed, boolean redirecting) {}
+
+    public boolean isUnclaimed() {
+        return placing != null && placing.unclaimed;
+    }
+
+    public boolean isRedirecting() {
+        return placing != null && placing.redirecting;
+    }
+}

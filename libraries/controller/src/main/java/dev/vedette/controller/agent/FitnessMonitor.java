@@ -94,7 +94,6 @@ final class FitnessMonitor {
                 List.copyOf(riskUntilMs.keySet()),
                 store.isQuorumMember(),
                 slowReplicas,
-                unclaimed,
-                redirecting);
+                store.isSharded() && !store.groupId().isEmpty() ? new Fitness.Placing(unclaimed, redirecting) : null);
     }
 }

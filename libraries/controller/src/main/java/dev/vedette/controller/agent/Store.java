@@ -123,7 +123,7 @@ public interface Store {
         /** Returns true, for a bounded time after a load, while searches would have to wait. */
         boolean isLoadingIndexes();
 
-        /** Returns the number of MOVED replies of a sharded node's server, and 0 for any other. */
+        /** Returns the number of its MOVED replies. */
         long redirections();
     }
 

@@ -150,7 +150,7 @@ public final class Layout {
     /** Returns true if the server is healthy, and would also count after a power cut. Only such a copy can replace another. */
     boolean isDurable(Node node) {
         return isHealthy(node)
-                && !Objects.requireNonNull(reportOf(node)).fitness().unclaimed();
+                && !Objects.requireNonNull(reportOf(node)).fitness().isUnclaimed();
     }
 
     /**
@@ -160,7 +160,7 @@ public final class Layout {
      */
     boolean isStillAddressed(Node node, long ageMs) {
         NodeReport report = reportOf(node);
-        return report != null && report.fitness().redirecting() && ageMs < CLIENT_REFRESH_MS;
+        return report != null && report.fitness().isRedirecting() && ageMs < CLIENT_REFRESH_MS;
     }
 
     boolean isMigrating(Shard shard) {

@@ -36,7 +36,7 @@ public final class Groups {
         public long mapVersion = 1;
         public long fence;
         public long blockedMs;
-        public Fitness fitness = new Fitness(null, 0, 0, List.of(), true, List.of(), false, false);
+        public Fitness fitness = new Fitness(null, 0, 0, List.of(), true, List.of(), null);
         public long keys;
         public boolean stale;
         public List<MapChange> proposals = List.of();

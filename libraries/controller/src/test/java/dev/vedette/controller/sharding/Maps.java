@@ -76,7 +76,7 @@ final class Maps {
                 false,
                 null,
                 new Lineage("", List.of()),
-                new Fitness(null, 0, 0, List.of(), true, List.of(), false, false),
+                new Fitness(null, 0, 0, List.of(), true, List.of(), null),
                 null,
                 null);
     }

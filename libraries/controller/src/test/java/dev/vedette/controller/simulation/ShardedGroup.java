@@ -142,7 +142,7 @@ final class ShardedGroup {
                             .collect(Collectors.toSet()))) {
                 return host.machine + " has the directories of other servers";
             } else if (host.servers.stream()
-                    .anyMatch(server -> server.agent().report().fitness().unclaimed())) {
+                    .anyMatch(server -> server.agent().report().fitness().isUnclaimed())) {
                 return host.machine + " has a copy that would not survive a power cut";
             } else if (map.nodesOn(host.machine.host).stream()
                             .mapToDouble(node -> MemoryShares.of(map, map.shardOf(node.id())))

@@ -209,11 +209,11 @@ class PromotionRulesTest {
     }
 
     private static Fitness impaired(Impairment impairment, long durationMs) {
-        return new Fitness(impairment, durationMs, 100, List.of(impairment), true, List.of(), false, false);
+        return new Fitness(impairment, durationMs, 100, List.of(impairment), true, List.of(), null);
     }
 
     private static Fitness healthy(Impairment... risks) {
-        return new Fitness(null, 0, 0, List.of(risks), true, List.of(), false, false);
+        return new Fitness(null, 0, 0, List.of(risks), true, List.of(), null);
     }
 
     @Test
@@ -250,7 +250,7 @@ class PromotionRulesTest {
     @Test
     void replicasThatNeverCountOrHaveSlowDisksCannotUnblockAMaster() {
         m.blockedMs = 5000;
-        q.fitness = new Fitness(null, 0, 0, List.of(), false, List.of(), false, false);
+        q.fitness = new Fitness(null, 0, 0, List.of(), false, List.of(), null);
         assertNull(fault(m, p, q));
         q.fitness = healthy(Impairment.DISK);
         assertNull(fault(m, p, q));

@@ -107,7 +107,7 @@ final class SimulatedNode {
                 false,
                 null,
                 new Lineage("", List.of()),
-                new Fitness(null, 0, 0, List.of(), true, List.of(), false, false),
+                new Fitness(null, 0, 0, List.of(), true, List.of(), null),
                 null,
                 null);
     }

@@ -46,7 +46,7 @@ final class ServerResources implements Store.Resources {
 
     @Override
     public long redirections() {
-        return instance.config.isShardOfNode() ? stats.errorCount("MOVED") : 0;
+        return stats.errorCount("MOVED");
     }
 
     @Override
