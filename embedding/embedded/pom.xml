@@ -89,6 +89,8 @@
                     <include name="**/com/google/protobuf/*"/>
                     <include name="**/io/netty/buffer/*"/>
                     <include name="**/io/netty/util/**"/>
+                    <exclude name="**/io/netty/util/collection/"/>
+                    <exclude name="**/common/eventbus/"/>
                     <exclude name="**/common/graph/"/>
                     <exclude name="**/common/reflect/"/>
                   </zipfileset>
