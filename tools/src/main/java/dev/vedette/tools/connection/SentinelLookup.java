@@ -104,7 +104,7 @@ public record SentinelLookup(
                     break;
                 }
             }
-            String seed = replies.getLast().isError()
+            String seed = String.valueOf(replies.getLast().text()).contains("No such master")
                     ? InfoFields.parse(
                                     sentinel.call(List.of("INFO", "sentinel")).text())
                             .text(ShardedGroups.SEED_FIELD)
