@@ -12,6 +12,10 @@ public final class ShardedGroups {
     /** The field of a sentinel's INFO that has the {@code host:port} of a running server. */
     public static final String SEED_FIELD = "node_seed";
 
+    /** The reason why a server or a slot cannot be placed by hand. */
+    public static final String PLACED_BY_VOTERS =
+            "This group of nodes places its servers and slots itself. Use 'vedette group set shards' or 'vedette group remove'";
+
     private static final String START =
             "SHARDED This group has no single master. Use a Redis Cluster client, and connect it to ";
 

@@ -62,13 +62,14 @@ record NodeCommands(
             return changes.preview(plan(ByteText.lower(arguments.getFirst()), arguments.subList(1, arguments.size())));
         }
         GroupChanges.Plan plan = plan(action, arguments);
+        String applied = sharded != null && action.equals("keep")
+                ? sharded.kept(Peers.normalize(arguments.getFirst()))
+                : "The group has applied the change.";
         return plan instanceof HostRemoval removal
                 ? removal.run()
                 : changes.commit(plan).map(note -> {
                     String subject = lastingSubject(action, arguments);
-                    return sharded != null && subject != null
-                            ? sharded.pending(subject)
-                            : "The group has applied the change." + note;
+                    return sharded != null && subject != null ? sharded.pending(subject) : applied + note;
                 });
     }
 

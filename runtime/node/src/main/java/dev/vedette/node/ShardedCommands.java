@@ -49,13 +49,25 @@ record ShardedCommands(ShardedGroupMode voter, ShardServers servers) {
             int shards = progress.wanted().shards();
             return progress.ofShards().isEmpty()
                     ? "DONE The group has " + shards + (shards == 1 ? " shard." : " shards.")
-                    : progress.ofShards();
+                    : withOwnProblem(progress.ofShards());
         } else if (!group.hosts().contains(subject)) {
             return "DONE Removed " + subject + ".";
         } else if (progress.ofHost(subject).isEmpty()) {
             throw new IllegalStateException("The removal of " + subject + " has been cancelled");
         }
-        return progress.ofHost(subject);
+        return withOwnProblem(progress.ofHost(subject));
+    }
+
+    /** Only this host knows why it cannot start a server. The client asks every host in turn. */
+    private String withOwnProblem(String progress) {
+        return (progress + " " + voter.serverProblem()).strip();
+    }
+
+    /** Returns the reply to a cancellation that is about to be committed. */
+    String kept(String host) {
+        return ShardingProgress.of(map()).ofHost(host).isEmpty()
+                ? host + " is not being removed."
+                : "Cancelled the removal of " + host + ".";
     }
 
     /** Returns the lines of SHOW. */

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The node's current {@link SlotLayout}, whether the cluster is up, and how nodes are presented to clients. */
 public final class ClusterState {
 
-    public static final String PLACED_BY_VOTERS =
-            "ERR This group of nodes places its servers and slots itself. Use 'vedette group set shards' or 'vedette group remove'";
+    public static final String PLACED_BY_VOTERS = "ERR " + ShardedGroups.PLACED_BY_VOTERS;
 
     /** Voters and replicas report about once a second, so a shorter silence proves nothing. */
     private static final long SILENCE_MILLIS_MIN = 2000;

@@ -58,6 +58,11 @@ class ShardedNodesIT {
         found(2);
         String refusal = group.call(1, group.masterPort, List.of(NodeGroup.FIRST_PASSWORD), "GET", "a");
         assertTrue(refusal.startsWith("SHARDED") && refusal.contains("Use a Redis Cluster client"), refusal);
+        assertEquals(
+                4,
+                group.run("cluster", "rebalance", group.host(1) + ":" + group.serverPort)
+                        .status());
+        assertTrue(group.group(0, 1, "remove", "--cancel", group.host(2)).contains("is not being removed"));
         importFromASingleShard();
 
         startWriters();

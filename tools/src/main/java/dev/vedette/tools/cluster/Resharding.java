@@ -1,6 +1,7 @@
 package dev.vedette.tools.cluster;
 
 import dev.vedette.client.Endpoint;
+import dev.vedette.client.ShardedGroups;
 import dev.vedette.client.topology.Member;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.command.Table;
@@ -67,7 +68,11 @@ final class Resharding {
         this.reporter = reporter;
         memory = new MemoryEstimate(nodes, options.allowEviction, out);
         evictions = new EvictionWatch(nodes);
-        StableCluster.require(nodes, layout);
+        Member master = StableCluster.require(nodes, layout).getFirst();
+        String info = nodes.queryIfAllowed(master.address(), "CLUSTER", "INFO").text();
+        if (String.valueOf(info).contains(ShardedGroups.INFO_FIELD)) {
+            throw ToolException.refused(ShardedGroups.PLACED_BY_VOTERS);
+        }
     }
 
     /** Returns each master's slots with its weight, which is 1 unless given by node id. */

@@ -9,7 +9,9 @@ import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,18 +52,20 @@ record PendingChange(String revision, String subject, List<Endpoint> nodes) {
     /** Prints the progress, and returns the outcome. It asks the hosts in turn, because one may be cut off from the others. */
     String await(Connector connector, PrintWriter progress) throws ToolException {
         byte[][] command = ByteText.bytes(List.of("SENTINEL", "NODE", "PROGRESS", revision, subject));
-        progress.println("The group has recorded the change, and finishes it even if you interrupt this command.");
         long repliedNanos = System.nanoTime();
         long reportedNanos = repliedNanos - REPORT.toNanos();
-        String reported = "";
+        Set<String> reported = new HashSet<>();
         for (int turn = 0; System.nanoTime() - repliedNanos < UNREACHABLE_MAX.toNanos(); turn++) {
             String text = query(connector, nodes.get(turn % nodes.size()), command);
             if (text != null && text.startsWith(DONE)) {
                 return text.substring(DONE.length());
             }
             repliedNanos = text == null ? repliedNanos : System.nanoTime();
-            if (text != null && !text.equals(reported) && repliedNanos - reportedNanos >= REPORT.toNanos()) {
-                reported = text;
+            if (text != null && repliedNanos - reportedNanos >= REPORT.toNanos() && reported.add(text)) {
+                if (reported.size() == 1) {
+                    progress.println(
+                            "The group has recorded the change, and finishes it even if you interrupt this command.");
+                }
                 reportedNanos = repliedNanos;
                 progress.println(text);
             }
