@@ -69,6 +69,7 @@ def resharding(group: ShardedGroup) -> Iterator[None]:
     first = slots_left()
     until("a slot to move", lambda: slots_left() != first, poll_s=0.02)
     yield
+    eventually("a host to name a master", group.master)
     eventually("the change to finish", lambda: group.run_tool("set", "shards", str(wanted)))
 
 
