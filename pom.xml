@@ -37,6 +37,8 @@
     <module>libraries/lua</module>
     <module>libraries/client</module>
     <module>libraries/forward</module>
+    <module>libraries/archive</module>
+    <module>libraries/s3</module>
     <module>libraries/messages</module>
     <module>libraries/health</module>
     <module>store-verticle</module>
@@ -160,6 +162,8 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-process</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-archive</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-health</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-membership</artifactId><version>${project.version}</version></dependency>

@@ -12,7 +12,7 @@
 
   <properties>
     <listed.for.order>:vedette-json,:vedette-probabilistic,:vedette-search,:vedette-timeseries,:vedette-vectorset,:vedette-array,:replication-verticle,:vedette-metrics,:vedette-socket,:vertx-hazelcast,:hazelcast</listed.for.order>
-    <indirectly.used>:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle,org.apache.lucene,commons-codec,${listed.for.order}</indirectly.used>
+    <indirectly.used>:vedette-s3,:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle,org.apache.lucene,commons-codec,${listed.for.order}</indirectly.used>
     <transitive.in.tests>${listed.for.order},io.netty,:vedette-topology,:vedette-client,:vertx-redis-client</transitive.in.tests>
   </properties>
 
@@ -39,6 +39,8 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-node</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>
+    <!-- Not on the class path: it goes to lib/s3. -->
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-s3</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
@@ -93,6 +95,15 @@
               <includeScope>runtime</includeScope>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/staged/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>s3-jars</id><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <excludeGroupIds>org.jetbrains</excludeGroupIds>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}/staged/lib/s3</outputDirectory>
             </configuration>
           </execution>
           <!-- Otherwise Netty searches every jar for them and extracts them to the temporary directory. -->

@@ -38,7 +38,7 @@ echo "Building the jars, the archive and the Maven repository"
 mvn -B -ntp -q -T 2 -P '!strict,!format,!distribution' -Dmaven.test.skip -DskipTests \
   -pl launcher,extensions/all,embedding/vertx,embedding/junit5 -am \
   package org.apache.maven.plugins:maven-deploy-plugin:3.1.4:deploy "-DaltDeploymentRepository=release::file://$work/maven" \
-  org.cyclonedx:cyclonedx-maven-plugin:2.9.1:makeBom -Dcyclonedx.skipAttach -DoutputFormat=json -DincludeProvidedScope=false
+  org.cyclonedx:cyclonedx-maven-plugin:2.9.1:makeBom -Dcyclonedx.skipAttach -DoutputFormat=json
 mv "launcher/target/vedette-$version.tar.gz" "$out/"
 
 # pack FILE DIRECTORY NAME: the same input gives the same file.

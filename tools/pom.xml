@@ -20,6 +20,7 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-archive</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
   </dependencies>

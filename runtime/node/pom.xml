@@ -21,6 +21,7 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-server</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-training</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-forward</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-archive</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>

@@ -14,6 +14,7 @@ import dev.vedette.server.MonitoringPort;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.TerminalText;
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.ConnectionOptions;
 import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.connection.DeploymentOptions;
 import dev.vedette.wire.tls.CertificateWatch;
@@ -50,6 +51,14 @@ final class ForwardCommand implements Callable<Integer> {
 
     /** A client needs two. The rest is left to the JVM. */
     private static final int DESCRIPTORS_PER_CLIENT = 3;
+
+    @Option(
+            names = "--standby",
+            split = ",",
+            paramLabel = "HOST[:PORT]",
+            description =
+                    "The sentinels of the group's standby. The forwarder follows whichever of the two groups is active.")
+    private List<String> standby = List.of();
 
     @Option(names = "--bind", paramLabel = "ADDRESS", description = "Address to listen on. Default: ${DEFAULT-VALUE}")
     private String host = "127.0.0.1";
@@ -167,6 +176,7 @@ final class ForwardCommand implements Callable<Integer> {
         return new ForwarderOptions(
                 ByteText.encode(deployment.masterName()),
                 addresses,
+                ConnectionOptions.parse(standby, ConnectionOptions.DEFAULT_SENTINEL_PORT),
                 () -> ofSentinels,
                 () -> ofServers,
                 () -> encryption,

@@ -1,6 +1,7 @@
 package dev.vedette.launcher;
 
 import dev.vedette.forward.ForwarderOptions;
+import dev.vedette.net.HostPort;
 import dev.vedette.node.NodeOptions;
 import dev.vedette.node.Peers;
 import dev.vedette.sentinel.config.SentinelConfig;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -62,6 +65,15 @@ final class NodeFlags {
                     "Found a Redis Cluster with N shards, each with three copies. Later, 'vedette group set shards' changes the number.")
     @Nullable
     String shards;
+
+    @Option(
+            names = "--standby-of",
+            split = ",",
+            paramLabel = "HOST",
+            description =
+                    "Found a standby, which follows the group on these hosts. Give both groups the same cluster secret. A host"
+                            + " may have its :PORT for sentinels.")
+    List<String> standbyOf = List.of();
 
     @Option(
             names = "--witness",
@@ -165,6 +177,7 @@ final class NodeFlags {
         return new NodeOptions(
                 Peers.of(peers, bindAddresses),
                 shards,
+                standbyAddresses(),
                 witness,
                 masterName,
                 sentinelPort,
@@ -173,5 +186,18 @@ final class NodeFlags {
                 downAfterMillis,
                 instanceId,
                 flagged);
+    }
+
+    private @Nullable String standbyAddresses() throws IOException {
+        SortedSet<String> addresses = new TreeSet<>();
+        for (String host : standbyOf) {
+            HostPort address =
+                    HostPort.parseOrNull(host.contains(":") && !HostPort.isIp(host) ? host : host + ":" + sentinelPort);
+            if (address == null || !address.host().matches("[\\w.:-]+")) {
+                throw new IOException("'" + host + "' in --standby-of is not HOST or HOST:PORT.");
+            }
+            addresses.add(address.toString());
+        }
+        return addresses.isEmpty() ? null : String.join(",", addresses);
     }
 }

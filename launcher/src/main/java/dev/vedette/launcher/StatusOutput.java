@@ -19,7 +19,8 @@ final class StatusOutput {
     static void print(StatusReport report, PrintWriter out) {
         Assessment assessment = report.assessment();
         out.println("Health: " + assessment.health().label());
-        out.println("Accepts writes: " + word(assessment.acceptsWrites()));
+        out.println("Accepts writes: "
+                + (assessment.isStandby() ? "no, it is a standby" : word(assessment.acceptsWrites())));
         List<String> critical = assessment.criticalHosts();
         out.println("Survives the loss of a host: " + word(assessment.survivesHostLoss())
                 + (critical.isEmpty() || !assessment.acceptsWrites().orElse(false)
@@ -54,7 +55,11 @@ final class StatusOutput {
         Assessment assessment = report.assessment();
         return new JsonObject()
                 .put("health", assessment.health().label())
-                .put("acceptsWrites", assessment.acceptsWrites().orElse(null))
+                .put(
+                        "acceptsWrites",
+                        assessment.isStandby()
+                                ? Boolean.FALSE
+                                : assessment.acceptsWrites().orElse(null))
                 .put("survivesHostLoss", assessment.survivesHostLoss().orElse(null))
                 .put("criticalHosts", assessment.criticalHosts())
                 .put(

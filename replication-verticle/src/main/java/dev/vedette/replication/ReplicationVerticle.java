@@ -81,6 +81,8 @@ public final class ReplicationVerticle extends VerticleBase {
                 primary.historyChanged(change.continues(), change.dropReplicas());
             }
             case ToReplication.LagLimit limit -> primary.setLagLimit(limit.bytes());
+            case ToReplication.Committed committed -> primary.committed(committed.offset());
+            case ToReplication.RetainBacklog retain -> primary.retainBacklog(retain.all());
             case ToReplication.MemoryShort shortage -> primary.shrinkBacklog(shortage);
             case ToReplication.ReplicaLink link -> primary.attach(link);
             case ToReplication.Follow follow -> {

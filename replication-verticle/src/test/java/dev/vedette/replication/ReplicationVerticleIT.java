@@ -200,6 +200,7 @@ class ReplicationVerticleIT {
                     SnapshotContents.ALL,
                     profile,
                     false,
+                    false,
                     false));
         });
     }

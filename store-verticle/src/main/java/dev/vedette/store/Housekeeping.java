@@ -175,7 +175,7 @@ final class Housekeeping {
             server.dataset.changes.endUnit(false);
             return;
         }
-        if (server.instance.settings().importMode) {
+        if (server.instance.settings().importMode || server.dataset.control.site.isStandby()) {
             return;
         }
         ExpiryMode mode = server.dataset.keyspace.setExpiryMode(ExpiryMode.DELETE);

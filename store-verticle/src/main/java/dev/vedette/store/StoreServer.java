@@ -60,6 +60,7 @@ import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.persistence.snapshot.Snapshots;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.replication.control.ControlledStore;
+import dev.vedette.store.replication.role.CommittedReaders;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.replication.role.ProcessPauseGuard;
 import dev.vedette.store.replication.role.ReplicaLag;
@@ -74,6 +75,7 @@ import dev.vedette.store.replication.sync.DatasetReplacement;
 import dev.vedette.store.replication.sync.MasterConnection;
 import dev.vedette.store.replication.sync.ReplicationInbox;
 import dev.vedette.store.replication.sync.SiblingStreams;
+import dev.vedette.store.replication.sync.StandbyFeed;
 import dev.vedette.store.sharding.ClusterMode;
 import dev.vedette.store.sharding.migration.MigrationCommands;
 import dev.vedette.store.sharding.migration.MigrationHost;
@@ -152,6 +154,11 @@ public final class StoreServer {
     public final AppendOnlyFile appendOnly;
     public final DumpLoader loader;
     final DatasetLoader datasetLoader;
+    private final CommittedReaders readers;
+
+    /** Applies the stream of the active group. */
+    final StandbyFeed standby;
+
     /** Takes snapshots for replicas. */
     public final Snapshots snapshots;
 
@@ -220,6 +227,8 @@ public final class StoreServer {
         clock.onGap(pauseGuard::noticed);
         outbox = records;
         master = fromMaster;
+        readers = new CommittedReaders(clock, dataset, clients, records);
+        standby = new StandbyFeed(clock, dataset, dispatcher, clients.registry.nextId(), readers);
         roles = new Roles(
                 instance,
                 dataset,
@@ -383,7 +392,7 @@ public final class StoreServer {
     /** Returns the commands for connections, modules, pub/sub, transactions, scripts and users. */
     private List<List<Command>> clientFamilies() {
         return List.of(
-                new ConnectionCommands(instance.config, clients, users).family(),
+                new ConnectionCommands(instance.config, clients, users, dataset.control.site).family(),
                 ModuleCommands.FAMILY,
                 new ClientCommands(clients, users).family(),
                 new PubSubCommands(clients.pubSub, cluster == null ? null : cluster.relay).family(),
@@ -401,6 +410,7 @@ public final class StoreServer {
                 new ServerCommands(
                                 dataset,
                                 clients,
+                                appendOnly::beforeFlush,
                                 this::flushedAll,
                                 cluster == null ? _ -> {} : cluster.changes::flushed)
                         .family(),
@@ -455,9 +465,10 @@ public final class StoreServer {
                                 outbox,
                                 users,
                                 control,
-                                new CatchUpCommands(instance, dataset, dispatcher, control, siblings))
+                                new CatchUpCommands(instance, dataset, dispatcher, control, siblings),
+                                readers)
                         .family(),
-                new ControlCommands(control).family(),
+                new ControlCommands(control, dataset).family(),
                 new ClusterCommands(cluster, dataset, roles).family(MigrationCommands.subcommands(migrations)));
     }
 

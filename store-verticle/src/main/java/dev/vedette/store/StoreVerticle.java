@@ -82,6 +82,7 @@ public final class StoreVerticle extends VerticleBase {
     private @Nullable CurrentEncryption encryption;
     private @Nullable MessageConsumer<ToStore> consumer;
     private @Nullable Promise<Void> shutdownAsked;
+    private volatile @Nullable StreamAccess streamAccess;
     private volatile BooleanSupplier dataInUse = () -> false;
     private volatile ManagedUsers managedUsers = ManagedUsers.NONE;
 
@@ -131,6 +132,7 @@ public final class StoreVerticle extends VerticleBase {
                 .forEach(error -> log.log(Level.WARNING, "Cannot apply the group's " + error));
         made.memory.onOutOfMemory(process::outOfMemory);
         server = made;
+        streamAccess = new StreamAccess(context, made);
         // The replication verticle was deployed before the TLS settings were loaded.
         made.settingsFeed.start(made.instance.clock);
         encrypting.onReplaced(made.settingsFeed::send);
@@ -356,6 +358,12 @@ public final class StoreVerticle extends VerticleBase {
     @ApiStatus.Internal
     public ClusterNode clusterNode() {
         return new VoterView(context, server(), Objects.requireNonNull(encryption, "not started"));
+    }
+
+    /** Returns this store for the readers of its node. Returns null until it has been deployed. Thread-safe. */
+    @ApiStatus.Internal
+    public @Nullable StreamAccess streamAccess() {
+        return streamAccess;
     }
 
     private StoreServer server() {

@@ -54,6 +54,7 @@ public final class Directives {
     /** Directives specific to Vedette. */
     public static final Set<String> OWN = Set.of(
             "aof-recover-tail",
+            "flush-undo-seconds",
             "repl-backlog-max-size",
             "replica-keep-replaced-data",
             "replica-refuse-empty-master",
@@ -257,6 +258,7 @@ public final class Directives {
             yesNo("aof-rewrite-incremental-fsync", true),
             yesNo("aof-disable-auto-gc", false),
             yesNo("aof-recover-tail", false),
+            integer("flush-undo-seconds", 0, 0, INT_MAX),
 
             // Replication.
             special("replicaof", new CompoundSyntax.ReplicaOf(), CompoundSyntax.ReplicaOf.NONE, IMMUTABLE, MULTI_ARG)

@@ -19,7 +19,7 @@ public final class Fsync {
         path(parent(file));
     }
 
-    static Path parent(Path file) {
+    public static Path parent(Path file) {
         return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
     }
 }

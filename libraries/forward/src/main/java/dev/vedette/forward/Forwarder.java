@@ -61,7 +61,7 @@ public final class Forwarder {
     private final Client queries;
     private final Client sockets;
     private final MasterSockets masterSockets;
-    private final MasterWatch watch;
+    private final GroupWatch watch;
     private final List<NetServer> listeners = new ArrayList<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
 
@@ -104,7 +104,7 @@ public final class Forwarder {
         // A node's forwarder has no sentinels, and no flag for TLS.
         TlsOption flag = options.sentinels().isEmpty() ? null : TlsOption.MAIN;
         queries = new Client(vertx, plain.withEncryption(options.encryption()).withTlsOption(flag));
-        watch = new MasterWatch(queries, options, log, this::switchTo, this::alert);
+        watch = new GroupWatch(queries, options, log, this::switchTo, this::alert);
         loop.runOnContext(_ -> tick());
     }
 
@@ -299,7 +299,7 @@ public final class Forwarder {
             masterSockets.forgetAddresses();
             alert();
         });
-        master = new RoleCheck(link, log);
+        master = new RoleCheck(link, options.isPair(), log);
         wake();
         obstacle = NO_REPLY;
         switchedMillis = nowMillis();

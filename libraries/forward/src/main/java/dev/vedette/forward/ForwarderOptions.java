@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of a {@link Forwarder}. The logins and TLS apply only to its own queries, never to forwarded clients.
  *
  * @param sentinels the first sentinels, which name the others; none if the caller names the master
+ * @param otherGroup the first sentinels of the other group of a pair, or none. The forwarder then follows the active one
  * @param encryption returns null for plain text
  * @param keepAliveSeconds returns the {@code tcp-keepalive} of each new connection, to a client or a node
  * @param bufferBytes limits the bytes that wait for slow sockets, in all connections together
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record ForwarderOptions(
         String masterName,
         List<Endpoint> sentinels,
+        List<Endpoint> otherGroup,
         Supplier<Login> sentinelLogin,
         Supplier<Login> serverLogin,
         Supplier<@Nullable Encryption> encryption,
@@ -32,4 +34,8 @@ public record ForwarderOptions(
     public static final int DEFAULT_MAX_CLIENTS = 10_000;
     public static final long DEFAULT_BUFFER_BYTES = Runtime.getRuntime().maxMemory() / 4;
     public static final long DEFAULT_WAIT_MILLIS = 30_000;
+
+    boolean isPair() {
+        return !otherGroup.isEmpty();
+    }
 }

@@ -61,13 +61,18 @@ final class MasterWatch {
     private volatile String problem = "";
 
     MasterWatch(
-            Client client, ForwarderOptions options, System.Logger log, Consumer<Endpoint> onSwitch, Runnable onEvent) {
+            Client client,
+            ForwarderOptions options,
+            List<Endpoint> first,
+            System.Logger log,
+            Consumer<Endpoint> onSwitch,
+            Runnable onEvent) {
         this.onEvent = onEvent;
         this.client = client;
         this.options = options;
         this.log = log;
         this.onSwitch = onSwitch;
-        configure(options.sentinels());
+        configure(first);
     }
 
     void configure(List<Endpoint> addresses) {

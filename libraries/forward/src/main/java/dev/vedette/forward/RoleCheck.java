@@ -22,13 +22,16 @@ final class RoleCheck {
     private static final Set<String> IMPAIRMENTS = Set.of("disk_error", "out_of_memory", "busy_script");
 
     private final QueryLink link;
+    private final boolean refusesStandby;
     private final System.Logger log;
     private Future<String> running = Future.succeededFuture("");
     private @Nullable Future<String> next;
     private volatile String refusal = "";
     private boolean inQuorumMode;
 
-    RoleCheck(QueryLink link, System.Logger log) {
+    /** @param refusesStandby true if the clients must wait for the other group of a pair instead */
+    RoleCheck(QueryLink link, boolean refusesStandby, System.Logger log) {
+        this.refusesStandby = refusesStandby;
         this.link = link;
         this.log = log;
     }
@@ -85,6 +88,8 @@ final class RoleCheck {
     private String obstacle(InfoFields fields) {
         if (!fields.text("role").equals("master")) {
             return DEMOTED;
+        } else if (refusesStandby && fields.text("site_role").equals("standby")) {
+            return "the group has become a standby";
         } else if (fields.text("master_failover_state").equals("waiting-for-sync")) {
             return "a planned failover is in progress";
         }

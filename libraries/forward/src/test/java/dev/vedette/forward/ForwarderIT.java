@@ -83,7 +83,16 @@ class ForwarderIT {
 
     private ForwarderOptions options(List<Endpoint> seeds) {
         return new ForwarderOptions(
-                "m", seeds, () -> Login.NONE, () -> Login.NONE, () -> null, keepAlive::get, 3, 128 << 10, waitMillis);
+                "m",
+                seeds,
+                List.of(),
+                () -> Login.NONE,
+                () -> Login.NONE,
+                () -> null,
+                keepAlive::get,
+                3,
+                128 << 10,
+                waitMillis);
     }
 
     @AfterEach

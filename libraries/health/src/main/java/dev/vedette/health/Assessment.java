@@ -95,4 +95,10 @@ public record Assessment(DeploymentView view, List<Condition> conditions, List<S
                 .sorted()
                 .toList();
     }
+
+    /** Returns whether the deployment is a standby group. It refuses its clients' writes, even if it can commit those of the active group. */
+    public boolean isStandby() {
+        return view().nodes().stream()
+                .anyMatch(node -> node.role().equals("master") && node.isReporting() && OffsiteRules.isStandby(node));
+    }
 }

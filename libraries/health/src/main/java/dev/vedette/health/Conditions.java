@@ -86,6 +86,7 @@ final class Conditions {
             found.addAll(ofFailover);
         }
         found.addAll(ZoneRules.of(view));
+        found.addAll(OffsiteRules.of(view));
         Transition.explain(found, view, groups);
         if (view.reach() == Reach.CONNECTED) {
             found.addAll(0, lackOfSpares(members, found));

@@ -28,6 +28,7 @@ public enum Need {
     PROMTOOL,
     REDIS,
     REDIS_PY,
+    SEAWEEDFS,
     TIME_SLICES,
     UTIL_LINUX;
 

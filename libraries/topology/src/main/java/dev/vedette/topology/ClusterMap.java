@@ -197,6 +197,16 @@ public record ClusterMap(
         return sharded && group != null;
     }
 
+    /** Returns the group's site. A map without a group has no standby. */
+    public Site site() {
+        return group == null ? Site.ALONE : group.site();
+    }
+
+    /** Returns the slots whose keys a shard holds: all of them in a replication group. */
+    public SlotSet slotsOf(Shard shard) {
+        return sharded ? shard.slots() : SlotSet.ALL;
+    }
+
     /** Returns the nodes that announce this host. */
     public List<Node> nodesOn(String host) {
         return nodes.values().stream()

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param durability the directives that the founding has fixed. Empty if each host's configuration decides, as in an earlier release
  * @param history the last changes of the settings, oldest first
  * @param sharding null unless the group is sharded
+ * @param changedSite null until the {@link #site} has changed
  */
 public record Group(
         String id,
@@ -28,11 +29,17 @@ public record Group(
         Map<String, String> durability,
         Settings settings,
         List<Edit> history,
-        @Nullable Sharding sharding) {
+        @Nullable Sharding sharding,
+        @Nullable Site changedSite) {
     public static final Group NONE = founded("", Map.of());
 
     /** The map stores this directive as its {@link WriteQuorum}, and not among the settings. */
     public static final String WRITE_QUORUM = "write-quorum";
+
+    /** The settings of the continuous backup. They are stored among the directives, but apply to the node and not to its servers. */
+    public static final String BACKUP_TO = "backup-to";
+
+    public static final String BACKUP_RETENTION = "backup-retention";
 
     /**
      * One host. Both addresses are {@code host:port}.
@@ -127,7 +134,7 @@ public record Group(
             Map<String, String> durability,
             Settings settings,
             List<Edit> history) {
-        this(id, revision, members, removed, durability, settings, history, null);
+        this(id, revision, members, removed, durability, settings, history, null, null);
     }
 
     private static <T> Map<String, T> sorted(Map<String, T> map) {
@@ -138,7 +145,7 @@ public record Group(
     public static Group founded(String id, Map<String, String> durability) {
         String shards = durability.get(Sharding.SHARDS);
         Sharding sharding = shards == null ? null : new Sharding(Sharding.parseCount(shards), Set.of());
-        return new Group(id, 0, Map.of(), Map.of(), durability, Settings.NONE, List.of(), sharding);
+        return new Group(id, 0, Map.of(), Map.of(), durability, Settings.NONE, List.of(), sharding, null);
     }
 
     /** Returns true if both groups have an ID, and the IDs differ. */
@@ -147,7 +154,33 @@ public record Group(
     }
 
     public Group withMembers(Map<String, Member> value) {
-        return new Group(id, revision, value, removed, durability, settings, history, sharding);
+        return new Group(id, revision, value, removed, durability, settings, history, sharding, changedSite);
+    }
+
+    Group withRemoved(Map<String, Member> value) {
+        return new Group(id, revision, members, value, durability, settings, history, sharding, changedSite);
+    }
+
+    Group withSettings(Settings value, List<Edit> edits) {
+        return new Group(id, revision, members, removed, durability, value, edits, sharding, changedSite);
+    }
+
+    Group withSite(Site value) {
+        return new Group(id, revision, members, removed, durability, settings, history, sharding, value);
+    }
+
+    /** Returns the next revision, with this sharding. */
+    Group revised(@Nullable Sharding value) {
+        return new Group(id, revision + 1, members, removed, durability, settings, history, value, changedSite);
+    }
+
+    public Site site() {
+        return changedSite != null ? changedSite : Site.founded(durability);
+    }
+
+    /** Returns whether a continuous backup or a standby reads the masters' change streams. */
+    public boolean hasStreamReaders() {
+        return site().hasPeer() || settings.directives().containsKey(BACKUP_TO);
     }
 
     /** Returns the members' hosts, sorted. */

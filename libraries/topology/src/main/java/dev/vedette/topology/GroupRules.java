@@ -55,29 +55,21 @@ final class GroupRules {
         String host = Objects.requireNonNull(removed.get(change.id())).host();
         Sharding sharding = old.sharding();
         require(sharding == null || draft.base.nodesOn(host).isEmpty(), "The host still runs servers");
-        draft.group = new Group(
-                old.id(),
-                change.revision(),
-                members,
-                removed,
-                old.durability(),
-                old.settings(),
-                old.history(),
-                sharding == null ? null : sharding.withDraining(host, false));
+        draft.group = old.withMembers(members)
+                .withRemoved(removed)
+                .revised(sharding == null ? null : sharding.withDraining(host, false));
+    }
+
+    static void setSite(Draft draft, MapChange.SetSite change) {
+        Group old = group(draft, change.revision());
+        require(change.site().term() >= old.site().term(), "The group is in a later term");
+        draft.group = old.withSite(change.site()).revised(old.sharding());
     }
 
     static void drain(Draft draft, MapChange.SetDraining change) {
         Group old = group(draft, change.revision());
         require(old.hosts().contains(change.host()), "The host is not a member");
-        draft.group = new Group(
-                old.id(),
-                change.revision(),
-                old.members(),
-                old.removed(),
-                old.durability(),
-                old.settings(),
-                old.history(),
-                sharding(draft).withDraining(change.host(), change.draining()));
+        draft.group = old.revised(sharding(draft).withDraining(change.host(), change.draining()));
     }
 
     static Sharding sharding(Draft draft) {
@@ -116,8 +108,7 @@ final class GroupRules {
         while (history.size() > KEPT_EDITS || (history.size() > 1 && bytes(history) > SETTINGS_BYTES_MAX)) {
             history.removeFirst();
         }
-        draft.group = new Group(
-                old.id(), edit.revision(), old.members(), old.removed(), old.durability(), settings, history, sharding);
+        draft.group = old.withSettings(settings, history).revised(sharding);
     }
 
     private static <T> T parse(@Nullable String text, Function<String, T> parser) {

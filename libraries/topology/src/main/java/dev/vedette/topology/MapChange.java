@@ -119,6 +119,9 @@ public sealed interface MapChange {
     /** @param revision the group's revision after the change */
     record SetDraining(String host, boolean draining, long revision) implements MapChange {}
 
+    /** @param revision the group's revision after the change */
+    record SetSite(Site site, long revision) implements MapChange {}
+
     /** Places a server on a host of a sharded group, which then starts it. The first server of a new shard becomes its master. */
     record AddServer(String nodeId, String host, int port, String shardId) implements MapChange {}
 

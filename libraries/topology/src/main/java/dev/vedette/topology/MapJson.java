@@ -153,4 +153,13 @@ public final class MapJson {
             return value;
         }
     }
+
+    /** Parses a prefix and the text from {@link #write}. Returns null for any other text. */
+    static <T> @Nullable T readTagged(String prefix, String text, Class<T> type) {
+        try {
+            return text.startsWith(prefix) ? read(text.substring(prefix.length()), type) : null;
+        } catch (IllegalArgumentException other) {
+            return null;
+        }
+    }
 }

@@ -35,6 +35,7 @@ public final class MapRules {
             }
             case MapChange.AddServer add -> NodeRules.addServer(draft, add);
             case MapChange.SetDraining drain -> GroupRules.drain(draft, drain);
+            case MapChange.SetSite site -> GroupRules.setSite(draft, site);
             case MapChange.Register register -> NodeRules.register(draft, register);
             case MapChange.Forget forget -> NodeRules.forget(draft, forget.nodeId());
             case MapChange.Join join -> NodeRules.join(draft, join);

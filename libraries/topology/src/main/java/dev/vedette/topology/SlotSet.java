@@ -15,6 +15,7 @@ public final class SlotSet {
 
     public static final int SLOTS = 16384;
     public static final SlotSet EMPTY = new SlotSet(new BitSet());
+    public static final SlotSet ALL = of(0, SLOTS - 1);
 
     private final BitSet bits;
     private final int size;

@@ -21,6 +21,7 @@ final class BacklogKeeper {
 
     private ReplicationConfig config;
     private boolean following;
+    private boolean retainsAll;
     private int ticksSincePromotion;
     /** The position to retain for a requested snapshot, whose snapshot point will be here or later; -1 if unused. */
     private long pinned = -1;
@@ -46,6 +47,11 @@ final class BacklogKeeper {
     void role(boolean nowFollowing) {
         following = nowFollowing;
         ticksSincePromotion = 0;
+    }
+
+    void retainAll(boolean all) {
+        retainsAll = all;
+        trim();
     }
 
     /** Retains the stream from this position onwards until {@link #unpin}. */
@@ -108,7 +114,7 @@ final class BacklogKeeper {
         if (config.backlogMaxBytes() <= config.backlogSizeBytes()) {
             return end;
         }
-        long wanted = departed.neededFrom(end);
+        long wanted = retainsAll ? 0 : departed.neededFrom(end);
         for (int i = 0; i < replicas.all().size(); i++) {
             ServedReplica replica = replicas.all().get(i);
             if (replica.state().hasData() && replica.ackOffset > 0) {

@@ -19,6 +19,7 @@ import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,10 @@ final class FullSyncs {
             }
         } else if (!current.isCut()) {
             node.log().log(DEBUG, "Replica " + replica.name + " is waiting for the snapshot that is starting");
+        } else if (replica.link.counted() && current.replicas.stream().allMatch(other -> other.link.committedOnly())) {
+            // Commits may be waiting for this replica, and a distant standby can be slow. The last close starts the
+            // next snapshot.
+            List.copyOf(current.replicas).forEach(replicas::close);
         } else if (current.target == SnapshotTarget.STREAM) {
             node.log().log(INFO, "Current BGSAVE has socket target. Waiting for next BGSAVE for SYNC");
         } else if (replica.link.contents() == current.contents && canJoin(current) && !replica.link.counted()) {
@@ -191,7 +196,7 @@ final class FullSyncs {
         for (ServedReplica replica : replicas.all()) {
             if (waitsFor(contents, replica)) {
                 waiting++;
-                urgent |= replica.link.counted();
+                urgent |= replica.link.counted() || replica.link.committedOnly();
                 firstMillis = Math.min(firstMillis, replica.sinceMillis);
             }
         }

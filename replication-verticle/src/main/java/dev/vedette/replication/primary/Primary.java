@@ -238,6 +238,16 @@ public final class Primary {
         stream.requestConfirmation(number);
     }
 
+    /** See {@link dev.vedette.bus.local.ToReplication.Committed}. */
+    public void committed(long offset) {
+        stream.committed(offset);
+    }
+
+    /** See {@link dev.vedette.bus.local.ToReplication.RetainBacklog}. */
+    public void retainBacklog(boolean all) {
+        backlogs.retainAll(all);
+    }
+
     /** Disconnects all replicas. */
     public void dropAll() {
         replicas.closeAll();
@@ -249,6 +259,8 @@ public final class Primary {
             replicas.restartBacklogTtl();
         }
         following = nowFollowing;
+        stream.committed(0);
+        replicas.copy().stream().filter(replica -> replica.link.committedOnly()).forEach(replicas::close);
         masterLinkUp = false;
         backlogs.role(nowFollowing);
         fullSyncs.role(nowFollowing);
@@ -378,7 +390,10 @@ public final class Primary {
     public void tick() {
         long now = node.nowMillis();
         boolean pings = !replicas.all().isEmpty() && !following && !closing;
-        if (pings && seconds % Math.max(1, config.pingPeriodSeconds()) == 0) {
+        // The PINGs date the stream, so they show a reader that it has missed nothing.
+        boolean due = seconds % Math.max(1, config.pingPeriodSeconds()) == 0
+                || replicas.all().stream().anyMatch(replica -> replica.link.committedOnly());
+        if (pings && due) {
             node.store().tell(new ToStore.AppendToStream(PING.copy()));
         }
         seconds++;

@@ -131,7 +131,7 @@ final class Replicas {
 
     /** Reports a replica's status to the store. */
     void report(ServedReplica replica) {
-        if (replica.isGone()) {
+        if (replica.isGone() || replica.link.committedOnly()) {
             return;
         }
         Backlog backlog = node.history().backlog();

@@ -34,6 +34,7 @@ final class StreamSender {
 
     private long lagLimitBytes;
     private long newestConfirmation;
+    private long committedOffset;
 
     StreamSender(ServerServices node, Replicas replicas, Compatibility compatibility, ReplicationConfig config) {
         this.compatibility = compatibility;
@@ -53,6 +54,12 @@ final class StreamSender {
     /** Sends REPLCONF CONFIRM to the replicas that support it, after the bytes that are in the backlog now. */
     void requestConfirmation(long number) {
         newestConfirmation = number;
+        sendToAll();
+    }
+
+    /** Lets the readers of committed changes have the stream up to this offset. */
+    void committed(long offset) {
+        committedOffset = offset;
         sendToAll();
     }
 
@@ -100,6 +107,9 @@ final class StreamSender {
 
     /** Returns the number of unsent bytes that the replica can apply. */
     private long sendable(ServedReplica replica, Backlog.Cursor cursor) {
+        if (replica.link.committedOnly()) {
+            return Math.clamp(committedOffset - cursor.position(), 0, cursor.remaining());
+        }
         Backlog backlog = node.history().backlog();
         if (replica.meetsAll() || cursor.remaining() == 0 || backlog == null) {
             return cursor.remaining();

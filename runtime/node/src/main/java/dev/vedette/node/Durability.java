@@ -4,7 +4,6 @@ import dev.vedette.controller.node.DirectoryOwner;
 import dev.vedette.controller.node.Hello;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.topology.Group;
-import dev.vedette.topology.Sharding;
 import dev.vedette.topology.WriteQuorum;
 import java.util.List;
 import java.util.Map;
@@ -42,10 +41,10 @@ record Durability(Map<String, String> own, Map<String, String> founding, Set<Str
         return new Durability(own, founding, given);
     }
 
-    /** Adds {@code --shards}, which a founding fixes in the same way: a group is sharded for good, or not at all. */
-    Durability withShards(@Nullable String shards) {
+    /** Adds a flag that a founding fixes in the same way, such as {@code --shards}, unless its value is null. */
+    Durability with(String flag, @Nullable String value) {
         Map<String, String> values = new TreeMap<>(founding);
-        values.compute(Sharding.SHARDS, (_, _) -> shards);
+        values.compute(flag, (_, _) -> value);
         return new Durability(own, values, given);
     }
 

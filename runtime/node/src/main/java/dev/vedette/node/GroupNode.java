@@ -13,6 +13,7 @@ import dev.vedette.forward.Forwarder;
 import dev.vedette.membership.HazelcastMember;
 import dev.vedette.net.LocalPorts;
 import dev.vedette.net.VertxInternals;
+import dev.vedette.node.standby.SiteCommands;
 import dev.vedette.process.Installation;
 import dev.vedette.process.ProcessVertx;
 import dev.vedette.process.Version;
@@ -26,6 +27,8 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.Sharding;
+import dev.vedette.topology.Site;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -104,7 +107,9 @@ public final class GroupNode {
         this.exit = exit;
         this.onHosts = onHosts;
         pidFile = PidFile.of(config);
-        durability = Durability.of(config, options.flagged()).withShards(options.shards());
+        durability = Durability.of(config, options.flagged())
+                .with(Sharding.SHARDS, options.shards())
+                .with(Site.STANDBY_OF, options.standbyOf());
         ServerDefaults.apply(config, options.peers(), memberPasswords);
         access = new NodeAccess(config, memberPasswords);
         Group.Member addresses = options.member(options.peers().self(), options.witness(), access.serverPort());
@@ -246,12 +251,20 @@ public final class GroupNode {
         NodeServers own = files.isSharded() ? new ShardServers(base, control) : new SingleServer(base, control);
         NodeCommands commands = onLoop(() -> Future.succeededFuture(own.subscribe()));
         servers = own;
+        StreamReaders readers = new StreamReaders(base, commands);
+        parts.onView(() -> loop.runOnContext(_ -> readers.refresh()));
         member.onSuccess(joined -> sentinel.join(joined.vertx(), joined.hazelcast()))
                 .onFailure(failure -> sentinelLog.log(Level.WARNING, "Cannot use the Hazelcast cluster", failure));
         StartRules.Serve serve = (StartRules.Serve) await(host.start);
         new RemovedFiles(files, options.instanceId()).recordInstance();
+        onLoop(() -> readers.start().mapEmpty()); // a group that has been superseded must accept no write
+        if (options.standbyOf() != null && !follower.group().site().hasPeer()) {
+            log.log(
+                    Level.WARNING,
+                    "Ignoring --standby-of, because the group was not founded as a standby, or is no longer paired.");
+        }
         Future<Void> started = own.start(serve, joinsNow, member);
-        host.serve(commands);
+        host.serve(commands, new SiteCommands(readers.site));
         serving = true;
         loop.runOnContext(_ -> follower.reapply());
         return started;

@@ -34,6 +34,7 @@ final class MasterPort {
                 new ForwarderOptions(
                         options.masterName(),
                         List.of(),
+                        List.of(),
                         access::sentinelLogin,
                         access::serverLogin,
                         access::encryption,

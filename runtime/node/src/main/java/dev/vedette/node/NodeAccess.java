@@ -124,6 +124,11 @@ final class NodeAccess {
         return Objects.requireNonNullElse(activeMemberLogin(), configured.login());
     }
 
+    /** Returns the login for the continuous backup, and at the other group of a pair, whose passwords may differ. */
+    Login readerLogin() {
+        return Objects.requireNonNullElse(memberLogin(), configured.login());
+    }
+
     /** Returns the AUTH command of {@link #serverLogin}, or an empty list. */
     List<String> serverAuth() {
         Login login = serverLogin();

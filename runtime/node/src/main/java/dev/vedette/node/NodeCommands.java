@@ -11,6 +11,7 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.topology.Group;
 import dev.vedette.topology.Sharding;
+import dev.vedette.topology.Site;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -125,6 +126,10 @@ record NodeCommands(
         List<String> lines = new ArrayList<>();
         node.follower().hosts().forEach(host -> lines.add("host " + host));
         Optional.ofNullable(sharded).map(ShardedCommands::describe).ifPresent(lines::addAll);
+        Site site = group.site();
+        if (site.hasPeer()) {
+            lines.add((site.standby() ? "standby-of " : "standby ") + String.join(",", site.peers()));
+        }
         group.settings().users().forEach((name, rules) -> {
             if (!rules.isEmpty()) {
                 lines.add("user " + name + " " + rules);

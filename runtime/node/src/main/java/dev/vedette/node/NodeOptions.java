@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The options of {@code vedette node} that are not directives.
  *
  * @param shards the number of shards of a new group, or null
+ * @param standbyOf the sentinels that a new group follows, as a list of {@code host:port} with commas, or null
  * @param masterPort 0 for none
  * @param downAfterMillis null to keep the sentinel's stored value, or {@link #AUTO}
  * @param instanceId identifies this instance of the host, or null
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeOptions(
         Peers peers,
         @Nullable String shards,
+        @Nullable String standbyOf,
         boolean witness,
         String masterName,
         int sentinelPort,

@@ -9,9 +9,11 @@ import dev.vedette.net.HostPort;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.SentinelControl;
 import dev.vedette.store.StoreVerticle;
+import dev.vedette.store.StreamAccess;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Group;
 import dev.vedette.topology.Sharding;
+import dev.vedette.topology.Site;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,7 @@ final class NodeParts implements GroupFollower.Parts {
     private volatile @Nullable SentinelControl sentinel;
     private final List<Attached> servers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Forwarder forwarder;
+    private volatile Runnable onView = () -> {};
 
     // The values that each part has.
     private volatile Map<String, String> sentinelUsers = Map.of();
@@ -95,6 +100,11 @@ final class NodeParts implements GroupFollower.Parts {
         sentinel = started;
     }
 
+    /** Sets the action that runs after each change of the voter's view. */
+    void onView(Runnable action) {
+        onView = action;
+    }
+
     void attach(Forwarder opened) {
         forwarder = opened;
     }
@@ -124,6 +134,13 @@ final class NodeParts implements GroupFollower.Parts {
         return servers.stream().map(server -> server.store).findFirst().orElse(null);
     }
 
+    /** Returns the servers that have been deployed. */
+    List<StreamAccess> streamAccesses() {
+        return servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.store.streamAccess()))
+                .toList();
+    }
+
     /** Returns the directives with which a server starts. It loads the files that its last run has written, so a new appendonly applies afterwards. */
     Map<String, String> startDirectives(Group group, boolean hasRunBefore) {
         Map<String, String> values = directives(group, group.settings());
@@ -141,7 +158,7 @@ final class NodeParts implements GroupFollower.Parts {
         Map<String, String> values = durability.fixed(files.owner(), group);
         values.putAll(settings.directives());
         values.remove(Group.WRITE_QUORUM); // the server takes it from the map
-        values.remove(Sharding.SHARDS);
+        values.keySet().removeAll(List.of(Sharding.SHARDS, Site.STANDBY_OF, Group.BACKUP_TO, Group.BACKUP_RETENTION));
         if (settings.sentinelsUser() != null && !access.memberPasswords().isEmpty()) {
             values.put("masteruser", ManagedUsers.MEMBER);
             values.put("masterauth", access.memberPasswords().getFirst());
@@ -158,6 +175,7 @@ final class NodeParts implements GroupFollower.Parts {
     public void masterChanged(String master) {
         HostPort address = HostPort.parse(master);
         Optional.ofNullable(forwarder).ifPresent(port -> port.useMaster(Endpoint.of(address.host(), address.port())));
+        onView.run();
     }
 
     @Override
@@ -174,9 +192,7 @@ final class NodeParts implements GroupFollower.Parts {
                         && access.memberPasswords().isEmpty()
                 ? Future.failedFuture("this node needs the group's --cluster-secret-file")
                 : Future.succeededFuture();
-        Future<?> recorded = files.needsRecord(group)
-                ? loop.executeBlocking(() -> files.record(group), false)
-                : Future.succeededFuture();
+        Future<?> recorded = files.needsRecord(group) ? blocking(() -> files.record(group)) : Future.succeededFuture();
         List<Future<?>> steps = new ArrayList<>(List.of(secret, recorded, applyToSentinel(group)));
         servers.forEach(server -> steps.addAll(List.of(applyUsers(server, group), applyDirectives(server, group))));
         return onLoop(Future.join(steps).timeout(STEP_SECONDS, TimeUnit.SECONDS).mapEmpty());
@@ -187,6 +203,11 @@ final class NodeParts implements GroupFollower.Parts {
         Promise<T> result = VertxInternals.promise(loop);
         elsewhere.onComplete(result);
         return result.future();
+    }
+
+    /** Runs a task on a worker thread. The result arrives on the sentinel's event loop. */
+    <T> Future<T> blocking(Callable<T> task) {
+        return loop.executeBlocking(task, false);
     }
 
     private Future<?> applyToSentinel(Group group) {

@@ -14,6 +14,7 @@ import dev.vedette.controller.node.Redirect;
 import dev.vedette.controller.node.Refusal;
 import dev.vedette.forward.Forwarder;
 import dev.vedette.net.VertxInternals;
+import dev.vedette.node.standby.SiteCommands;
 import dev.vedette.sentinel.serve.HostProcess;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.syntax.ByteText;
@@ -44,6 +45,7 @@ final class SentinelHost implements HostProcess {
     private final DataSummary data;
     private final String runId = RandomId.next();
     private volatile @Nullable NodeCommands commands;
+    private volatile @Nullable SiteCommands siteCommands;
 
     SentinelHost(
             Platform platform,
@@ -70,7 +72,8 @@ final class SentinelHost implements HostProcess {
                 platform, follower, host -> host.equals(node.member().host()) ? hello() : exchange.hello(host));
     }
 
-    void serve(NodeCommands running) {
+    void serve(NodeCommands running, SiteCommands ofSite) {
+        siteCommands = ofSite;
         commands = running;
     }
 
@@ -154,6 +157,7 @@ final class SentinelHost implements HostProcess {
         if (running == null) {
             throw new Refusal("This node is starting. Try again, or use another node.");
         }
-        return running.run(action, arguments);
+        Future<String> ofSite = Objects.requireNonNull(siteCommands).run(action, arguments);
+        return ofSite != null ? ofSite.map(ReplyValues::text) : running.run(action, arguments);
     }
 }

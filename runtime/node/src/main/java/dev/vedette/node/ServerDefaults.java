@@ -17,6 +17,7 @@ final class ServerDefaults {
      */
     static void apply(ServerConfig config, Peers peers, List<String> memberPasswords) throws IOException {
         config.changeDefault("replica-refuse-empty-master", "yes");
+        config.changeDefault("flush-undo-seconds", "3600");
         config.enforceRequirepass();
         config.runInNode(peers.self());
         // No failover is possible until a replica has synced, and an emptied master does not start.

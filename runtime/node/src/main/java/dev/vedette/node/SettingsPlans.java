@@ -9,6 +9,7 @@ import dev.vedette.controller.node.GroupChanges.Plan;
 import dev.vedette.controller.node.GroupChanges.Proposal;
 import dev.vedette.controller.node.Refusal;
 import dev.vedette.info.InfoFields;
+import dev.vedette.node.backup.BackupSettings;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.ByteText;
@@ -91,6 +92,9 @@ record SettingsPlans(
     /** @param local the user's rules on this server, which apply unless the group has the user */
     private Proposal editUser(GroupMap.Image image, String name, String local, String rules) {
         Group.Settings settings = image.group().settings();
+        if (image.group().site().standby()) {
+            throw new Refusal("A standby takes its users from the active group. Change them there.");
+        }
         String before = settings.users().getOrDefault(name, local);
         if (name.equals(Acl.DEFAULT) && UserRules.needsNoPassword(rules) && !UserRules.needsNoPassword(before)) {
             throw new Refusal("Without a password for the default user, protected mode would refuse the other nodes.");
@@ -142,6 +146,9 @@ record SettingsPlans(
         if (given.equalsIgnoreCase(Sharding.SHARDS)) {
             return setShards(value);
         }
+        if (BackupSettings.has(ByteText.lower(given))) {
+            return setBackup(ByteText.lower(given), value);
+        }
         String name = GroupDirectives.check(given);
         if (sharded != null && name.equals(Group.WRITE_QUORUM)) {
             throw new Refusal("The write quorum of a sharded group is always 'majority'.");
@@ -157,6 +164,20 @@ record SettingsPlans(
                                 : failure)));
     }
 
+    private Plan setBackup(String name, @Nullable String value) {
+        return image -> parts.blocking(() -> {
+            Group group = image.group();
+            if (value != null) {
+                BackupSettings.check(name, value, group.id());
+            }
+            Group.Edit edit = new Group.Edit(
+                    group.revision() + 1, System.currentTimeMillis(), false, name, valueOf(image, name), value);
+            return Objects.equals(edit.before(), value)
+                    ? new Proposal(null, "The group already has that value.")
+                    : new Proposal(new MapChange.EditSettings(edit, null), "Would " + describe(edit) + ".");
+        });
+    }
+
     private Plan setShards(@Nullable String count) {
         if (sharded == null) {
             throw new Refusal(
@@ -164,7 +185,12 @@ record SettingsPlans(
         } else if (count == null) {
             throw new Refusal("A sharded group always has a number of shards. Use 'vedette group set shards'.");
         }
-        return sharded.voter().changes.setShards(count, System.currentTimeMillis());
+        Plan plan = sharded.voter().changes.setShards(count, System.currentTimeMillis());
+        return image -> image.group().site().standby()
+                ? Future.failedFuture(
+                        new Refusal(
+                                "A standby keeps its number of shards. Change it while the group is active, or found another standby."))
+                : plan.of(image);
     }
 
     /** @param current a copy of the server's configuration */

@@ -56,7 +56,7 @@ class NodeFilesTest {
     private NodeFiles files(List<String> hosts, String masterName, String... lines) throws Exception {
         ServerConfig config = ServerConfig.of(directory, lines);
         NodeOptions options = new NodeOptions(
-                Peers.of(hosts, List.of("10.0.0.2")), null, false, masterName, 26379, 0, 1, null, null, Set.of());
+                Peers.of(hosts, List.of("10.0.0.2")), null, null, false, masterName, 26379, 0, 1, null, null, Set.of());
         Platform platform =
                 new Platform(new NoClock(), new LocalDisk(Runnable::run, Runnable::run), new Random(1), (_, _) -> {});
         NodeFiles files = new NodeFiles(config, options, new NodeAccess(config, List.of()), platform);

@@ -129,6 +129,12 @@ public final class CommandChecks {
         if (dataset.control.refusal() != null && dependsOnData(anyFlags) && !runsWithoutRole(command)) {
             return dataset.control.refusal();
         }
+        String ofSite = dependsOnData(anyFlags) && !command.has(CommandFlag.LOADING)
+                ? dataset.control.site.refusal(write)
+                : null;
+        if (ofSite != null) {
+            return ofSite;
+        }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
             return scripts.busyError();
         }
@@ -199,6 +205,10 @@ public final class CommandChecks {
 
     /** Returns the error that currently prevents all writes, or null if writes are allowed. */
     public @Nullable String writeRefusal() {
+        return dataset.control.site.isStandby() ? dataset.control.site.refusal(true) : ownWriteRefusal();
+    }
+
+    private @Nullable String ownWriteRefusal() {
         if (dataset.replication.isReplica()) {
             return instance.settings().replicaReadOnly ? Errors.READONLY : aofError();
         }
@@ -227,7 +237,7 @@ public final class CommandChecks {
             return "The replica waits for the voters to confirm its role.";
         }
         if (!dataset.replication.isReplica()) {
-            return writeRefusal();
+            return ownWriteRefusal();
         }
         if (isTorn()) {
             return "The replica has applied only a part of a transaction, and needs a full sync.";

@@ -328,8 +328,8 @@ public final class CommandRunner {
         } else if (dataset.replication.isReplica()
                 && (instance.settings().replicaReadOnly || !command.has(CommandFlag.WRITE))) {
             mode = ExpiryMode.HIDE;
-        } else if (clients.pauses.isActive()) {
-            // The data must not change while clients are paused, so expired keys are hidden but not deleted.
+        } else if (clients.pauses.isActive() || dataset.control.site.isStandby()) {
+            // The data must not change during a pause or on a standby, so expired keys are hidden but not deleted.
             mode = ExpiryMode.HIDE;
         } else if (instance.settings().importMode && !dataset.replication.isReplica()) {
             mode = importExpiryMode(session.client(), command);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class GroupLayer {
     private final ServerConfig config;
     private final Map<Directive, Cover> covers = new HashMap<>();
     private @Nullable String id;
+    private AtomicLong supersedingTerm = new AtomicLong();
 
     GroupLayer(ServerConfig config) {
         this.config = config;
@@ -32,6 +34,7 @@ public final class GroupLayer {
     void copyFrom(GroupLayer other) {
         covers.putAll(other.covers);
         id = other.id;
+        supersedingTerm = other.supersedingTerm;
     }
 
     /** Makes the server part of a node. The ID is empty for a group that has none yet. */
@@ -122,5 +125,10 @@ public final class GroupLayer {
     boolean provides(Directive directive) {
         Cover cover = covers.get(directive);
         return cover != null && cover.value.equals(config.valueOf(directive));
+    }
+
+    /** Holds the highest term that the node has seen in its group's peer. All servers of the node share it. */
+    public AtomicLong supersedingTerm() {
+        return supersedingTerm;
     }
 }

@@ -293,7 +293,9 @@ final class AppendOnlyLoad {
     private void readRecent(StoredPosition.Point point, Consumer<byte[]> then) {
         Path last = files().parts().getLast().file();
         long end = files().lastBytes();
-        long wanted = Math.min(RECENT_BYTES_MAX, instance.config.getLong("repl-backlog-size")) + tailBytes;
+        long backlogBytes =
+                dataset.control.site.hasReaders() ? Long.MAX_VALUE : instance.config.getLong("repl-backlog-size");
+        long wanted = Math.min(RECENT_BYTES_MAX, backlogBytes) + tailBytes;
         byte[] recent = new byte[(int) Math.min(point.verbatimBytes(), wanted)];
         environment.workers().execute(() -> {
             try (RandomAccessFile file = new RandomAccessFile(last.toFile(), "r")) {

@@ -76,6 +76,7 @@ class ServerConfigTest {
         assertEquals("redis-7.0", actual.remove("repl-assumed-replica-version"));
         assertEquals("redis", actual.remove("dump-payload-format"));
         assertEquals("no", actual.remove("aof-recover-tail"));
+        assertEquals("0", actual.remove("flush-undo-seconds"));
         assertEquals("yes", actual.remove("warm-up"));
         // PeerConfigurationTest checks the directives of newer servers.
         Set<String> newer = new TreeSet<>(actual.keySet());

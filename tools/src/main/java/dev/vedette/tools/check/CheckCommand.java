@@ -5,6 +5,8 @@ import static dev.vedette.tools.disk.DurableFiles.parent;
 
 import dev.vedette.client.Endpoint;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.archive.ArchiveCheck;
+import dev.vedette.tools.archive.OpenArchive;
 import dev.vedette.tools.command.Tool;
 import dev.vedette.tools.command.ToolException;
 import dev.vedette.tools.connection.ConnectionOptions;
@@ -48,7 +50,8 @@ public final class CheckCommand extends Tool {
     @Parameters(
             paramLabel = "PATH",
             arity = "0..*",
-            description = "A backup, an RDB file, an AOF file, an AOF manifest or directory, or a data directory.")
+            description =
+                    "A backup, an RDB file, an AOF file, an AOF manifest or directory, a data directory, or the target of a continuous backup.")
     private List<Path> paths = List.of();
 
     @Option(
@@ -117,15 +120,20 @@ public final class CheckCommand extends Tool {
         }
         ServerDirectives config = settings.read();
         int status = 0;
-        for (Path path : paths) {
-            try {
-                for (Path found : DataFiles.find(path, config)) {
+        for (String argument : arguments().matchedPositional(0).originalStringValues()) { // a path would garble a URL
+            try (OpenArchive archive = OpenArchive.of(argument)) {
+                if (archive != null) {
+                    CredentialOptions.require(!fix, "--fix does not apply to a continuous backup");
+                    status = Math.max(status, ArchiveCheck.run(archive, out));
+                    continue;
+                }
+                for (Path found : DataFiles.find(Path.of(argument), config)) {
                     status = Math.max(status, checkOrFix(found, config, out));
                 }
             } catch (ToolException failure) {
                 status = Math.max(status, report(failure));
             } catch (IOException failure) {
-                status = Math.max(status, report(ToolException.failed("cannot check " + path, failure)));
+                status = Math.max(status, report(ToolException.failed("cannot check " + argument, failure)));
             }
         }
         return status;

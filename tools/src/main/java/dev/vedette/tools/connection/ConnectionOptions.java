@@ -130,7 +130,7 @@ public final class ConnectionOptions extends DeploymentOptions {
         return parse(addresses, DEFAULT_PORT);
     }
 
-    static List<Endpoint> parse(List<String> addresses, int defaultPort) throws ToolException {
+    public static List<Endpoint> parse(List<String> addresses, int defaultPort) throws ToolException {
         List<Endpoint> parsed = new ArrayList<>();
         for (String address : addresses) {
             parsed.add(parse(address, defaultPort));

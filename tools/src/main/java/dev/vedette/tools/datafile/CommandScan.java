@@ -12,6 +12,7 @@ import dev.vedette.tools.host.AofCommands;
 import dev.vedette.tools.host.ServerDirectives;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.tools.host.ServerEngine.UnusableData;
+import dev.vedette.topology.TimeMark;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the commands of one AOF file: framing, command names, database numbers and transaction boundaries. */
 final class CommandScan {
 
-    private static final String TIMESTAMP = "#TS:";
+    static final String TIMESTAMP = "#TS:";
     private static final int NAME_BYTES_MAX = 256;
 
     private final Map<String, String> originalNames = new HashMap<>();
@@ -52,7 +53,7 @@ final class CommandScan {
         try (FileChannel channel = FileChannel.open(part.file());
                 StatusLine _ = StatusLine.ofBytes(
                         "Reading " + DurableFiles.name(part.file()), () -> usableBytes, channel.size())) {
-            Damage damage = scan(channel);
+            Damage damage = scan(channel, part.bytesMax());
             return new FileReport(
                     part,
                     preamble,
@@ -66,12 +67,15 @@ final class CommandScan {
         }
     }
 
-    private @Nullable Damage scan(FileChannel channel) throws IOException {
+    private @Nullable Damage scan(FileChannel channel, long bytesMax) throws IOException {
         AofCommands reader = ServerEngine.get().readAof(channel, usableBytes);
         while (!timeline.isPastTarget()) {
             if (!inTransaction) {
                 usableBytes = reader.endOffset();
                 usableCommands = commands;
+            }
+            if (usableBytes >= bytesMax) {
+                return null;
             }
             switch (reader.next()) {
                 case ANNOTATION -> annotation(reader.text());
@@ -102,10 +106,12 @@ final class CommandScan {
     }
 
     private void annotation(String line) {
-        if (!line.startsWith(TIMESTAMP)) {
-            return;
+        if (line.startsWith(TIMESTAMP)) {
+            timestamp(Timeline.seconds(line.substring(TIMESTAMP.length())));
         }
-        long seconds = Timeline.seconds(line.substring(TIMESTAMP.length()));
+    }
+
+    private void timestamp(long seconds) {
         timeline.timestamp(seconds);
         if (seconds != Timeline.UNKNOWN && !timeline.isPastTarget()) {
             firstSeconds = firstSeconds == Timeline.UNKNOWN ? seconds : firstSeconds;
@@ -133,6 +139,15 @@ final class CommandScan {
                 inTransaction = begins;
             }
             case "discard" -> inTransaction = false;
+            case "ping", "replconf" -> {
+                TimeMark mark = args.count() == 2 ? TimeMark.parse(args.latin(1)) : null;
+                if (mark != null) {
+                    timestamp(mark.second());
+                }
+                commands++;
+                return null;
+            }
+            case "flushall", "flushdb" -> timeline.flush();
             case "select" -> {
                 long database = args.count() == 2 && args.isInteger(1) ? args.integer(1) : -1;
                 if (database < 0) {

@@ -2,6 +2,8 @@ package dev.vedette.tools.datafile;
 
 import static dev.vedette.tools.disk.DurableFiles.name;
 
+import dev.vedette.file.FlushCopy;
+import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
@@ -27,8 +29,17 @@ public record DataFiles(Path path, boolean hasManifest, List<Part> parts) {
     public static final String MANIFEST_SUFFIX = ".manifest";
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
 
-    /** One file; {@code sequence} is its number in the manifest. */
-    public record Part(Path file, long sequence, boolean isBase) {}
+    /**
+     * One file.
+     *
+     * @param sequence its number in the manifest
+     * @param bytesMax the length after which the file no longer belongs to this data set
+     */
+    public record Part(Path file, long sequence, boolean isBase, long bytesMax) {
+        public Part(Path file, long sequence, boolean isBase) {
+            this(file, sequence, isBase, Long.MAX_VALUE);
+        }
+    }
 
     /** Returns the manifests and single files at a path, which may be a file, an AOF directory or a data directory. */
     public static List<Path> find(Path path, ServerDirectives config) throws IOException, ToolException {
@@ -120,6 +131,16 @@ public record DataFiles(Path path, boolean hasManifest, List<Part> parts) {
             }
             parts.add(new Part(BytePath.resolve(directory, part.file()), part.number(), part.isBase()));
         }
+        Path length = directory.resolve(FlushCopy.LENGTH_FILE);
+        if (Files.exists(length) && !parts.isEmpty()) {
+            long bytes =
+                    InfoFields.whole(ByteText.of(Files.readAllBytes(length)).strip(), -1);
+            Part last = parts.removeLast();
+            if (bytes < 0 || bytes > last.file().toFile().length()) {
+                throw ToolException.damaged(length + " does not have a length within " + name(last.file()));
+            }
+            parts.add(new Part(last.file(), last.sequence(), last.isBase(), bytes));
+        }
         return new DataFiles(path, true, parts.size() == 1 ? List.of(beforeUpgrade(path, parts.getFirst())) : parts);
     }
 
@@ -134,7 +155,7 @@ public record DataFiles(Path path, boolean hasManifest, List<Part> parts) {
     }
 
     /** Encodes a manifest with Redis's fields only. Without a replication position, a server starts a new history. */
-    static byte[] plainManifest(List<Part> parts) {
+    public static byte[] plainManifest(List<Part> parts) {
         StringBuilder text = new StringBuilder();
         for (Part part : parts) {
             text.append("file ")

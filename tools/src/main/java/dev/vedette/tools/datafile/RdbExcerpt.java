@@ -1,6 +1,7 @@
 package dev.vedette.tools.datafile;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Glob;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
@@ -42,6 +43,14 @@ public final class RdbExcerpt extends RdbScan {
     public static RdbExcerpt ofKeys(BiPredicate<Integer, String> keys) {
         RdbExcerpt excerpt = new RdbExcerpt(_ -> true, _ -> true);
         excerpt.keys = keys;
+        return excerpt;
+    }
+
+    /** Selects only the keys that match a glob pattern, without function libraries and index definitions. */
+    public static RdbExcerpt matching(String pattern) {
+        RdbExcerpt excerpt = new RdbExcerpt(_ -> true, _ -> false);
+        excerpt.keys = (_, key) -> Glob.matches(pattern, key, false);
+        excerpt.definitionsAreWanted = false;
         return excerpt;
     }
 

@@ -19,6 +19,7 @@ public final class Timeline {
     private static final int SECONDS_DIGITS_MAX = 11;
 
     private final long target;
+    private final boolean stopsAtFlush;
     /** Whether any snapshot time or timestamp up to the target was seen. */
     private boolean started;
 
@@ -30,7 +31,18 @@ public final class Timeline {
     private boolean undatedCommands;
 
     public Timeline(long target) {
+        this(target, false);
+    }
+
+    /** @param stopsAtFlush true to end before the first FLUSHALL or FLUSHDB of the target second */
+    public Timeline(long target, boolean stopsAtFlush) {
         this.target = target;
+        this.stopsAtFlush = stopsAtFlush;
+    }
+
+    /** Returns the AOF annotation for this second. */
+    public static String annotation(long seconds) {
+        return CommandScan.TIMESTAMP + seconds + "\r\n";
     }
 
     /** Parses Unix seconds; returns {@link #UNKNOWN} for any other text. */
@@ -54,8 +66,12 @@ public final class Timeline {
         }
     }
 
-    static String format(long seconds) {
+    public static String format(long seconds) {
         return Instant.ofEpochSecond(seconds).toString();
+    }
+
+    public boolean hasTarget() {
+        return target != END;
     }
 
     void beginFile() {
@@ -86,6 +102,18 @@ public final class Timeline {
             latest = Math.max(latest, seconds);
             undatedCommands = false;
         }
+    }
+
+    /** Call before a FLUSHALL or FLUSHDB. */
+    void flush() {
+        if (stopsAtFlush && inDatedSection && latest == target) {
+            firstAfterTarget = target;
+        }
+    }
+
+    /** Returns whether reading has stopped at a flush. */
+    public boolean isAtFlush() {
+        return firstAfterTarget == target;
     }
 
     void command() {

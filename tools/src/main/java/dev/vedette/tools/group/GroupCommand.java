@@ -35,7 +35,10 @@ import picocli.CommandLine.Parameters;
             GroupCommand.SetDirective.class,
             GroupCommand.UnsetDirective.class,
             GroupCommand.History.class,
-            GroupCommand.Undo.class
+            GroupCommand.Undo.class,
+            StandbyCommands.Switch.class,
+            StandbyCommands.Promote.class,
+            StandbyCommands.Unpair.class
         },
         header = "Changes the hosts, users and settings of a group of nodes.",
         description =
@@ -155,10 +158,13 @@ public final class GroupCommand {
     @Command(
             name = "set",
             description =
-                    "Sets a directive, which overrides each host's file and command line, or the number of shards.")
+                    "Sets a directive, which overrides each host's file and command line, the number of shards, or the continuous backup.")
     static final class SetDirective extends NodeRequest.Change {
 
-        @Parameters(index = "0", paramLabel = "DIRECTIVE", description = "A directive of CONFIG SET, or 'shards'.")
+        @Parameters(
+                index = "0",
+                paramLabel = "DIRECTIVE",
+                description = "A directive of CONFIG SET, 'shards', 'backup-to' or 'backup-retention'.")
         private String name = "";
 
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "VALUE", description = "Its value.")

@@ -27,6 +27,7 @@ final class DeployedForwarder implements AutoCloseable {
                 sentinels.stream()
                         .<Endpoint>map(node -> Endpoint.of(Plan.HOST, node.port()))
                         .toList(),
+                List.of(),
                 plan::sentinelLogin,
                 () -> ofServers,
                 () -> null,

@@ -6,6 +6,8 @@ public enum SnapshotContents {
     ALL,
     /** The same in the format of Valkey 9, which cannot read Redis's encoding of hash field TTLs. */
     ALL_FOR_VALKEY,
+    /** The same as RESP commands, which a standby passes on in its own change stream. */
+    ALL_AS_COMMANDS,
     /** Only the function libraries. */
     FUNCTIONS,
     /** No keys or libraries, for a client that needs only the stream. */
@@ -13,6 +15,6 @@ public enum SnapshotContents {
 
     /** Returns true if the snapshot includes the keys. */
     public boolean hasKeys() {
-        return this == ALL || this == ALL_FOR_VALKEY;
+        return this != FUNCTIONS && this != NOTHING;
     }
 }

@@ -69,6 +69,7 @@ public sealed interface ToReplication {
      * @param counted REPLCONF QUORUM: the replica gets each {@link RequestConfirmation}. Clients may be waiting for it,
      *     so nothing is delayed to save bandwidth
      * @param mayHoldLostData true if this master has just started empty, and the replica has another replication history
+     * @param committedOnly true for a reader that gets the stream only up to {@link Committed}. It is not reported as a replica
      */
     record ReplicaLink(
             long clientId,
@@ -85,7 +86,8 @@ public sealed interface ToReplication {
             SnapshotContents contents,
             ReplicaProfile profile,
             boolean counted,
-            boolean mayHoldLostData)
+            boolean mayHoldLostData,
+            boolean committedOnly)
             implements ToReplication {}
 
     /**
@@ -145,6 +147,12 @@ public sealed interface ToReplication {
 
     /** Sends REPLCONF CONFIRM to the replicas of a master in quorum mode. The numbers grow, and a later request may replace this one. */
     record RequestConfirmation(long number) implements ToReplication {}
+
+    /** No failover can lose this master's stream up to the offset. Sent only while a reader needs it, and void after a change of role. */
+    record Committed(long offset) implements ToReplication {}
+
+    /** Sets whether the backlog keeps all that its limit allows, for readers that may continue at any server. */
+    record RetainBacklog(boolean all) implements ToReplication {}
 
     /** Replies to REPLCONF CONFIRM, which the store has received as a replica in this term. */
     record Confirm(long term, long number) implements ToReplication {}

@@ -206,7 +206,7 @@ final class QuorumDriver {
 
     private void followMode() {
         ClusterMap map = map();
-        store.obey(map);
+        store.obey(map, state.shard());
         awaitsMap &= map == null;
         obeyed = map != null && (obeyed || state.registered());
         roleSwitch.observe(state.shard(), state.self().nodeId());

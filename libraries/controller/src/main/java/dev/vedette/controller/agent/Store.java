@@ -6,6 +6,7 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Impairment;
 import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
 import dev.vedette.topology.WriteQuorum;
 import dev.vedette.topology.quorum.ReplicaLimits;
 import java.nio.file.Path;
@@ -174,7 +175,7 @@ public interface Store {
     void acknowledgeFsynced(boolean required);
 
     /** Sets the map that restricts commands such as REPLICAOF, or null. */
-    void obey(@Nullable ClusterMap map);
+    void obey(@Nullable ClusterMap map, @Nullable Shard own);
 
     /** Sets the error for commands that depend on data, or null to serve them. */
     void refuse(@Nullable String error);

@@ -290,7 +290,7 @@ final class SimulatedStore implements Store, Store.Resources {
     }
 
     @Override
-    public void obey(ClusterMap map) {}
+    public void obey(ClusterMap map, Shard own) {}
 
     @Override
     public void refuse(String error) {

@@ -31,6 +31,12 @@ public record ReplicaProfile(
     /** Ends the +FULLRESYNC line to a Vedette replica in the first minute after an empty start. Unlike INFO, it needs no permission. */
     public static final String STARTED_EMPTY = "started-empty";
 
+    /** The REPLCONF option of a reader that gets only committed changes. Its value is the snapshot's form: {@code rdb} or {@code commands}. */
+    public static final String COMMITTED_OPTION = "vedette-committed";
+
+    /** With this REPLCONF option, a standby reports the time of its data. It gets no reply. */
+    public static final String STANDBY_OPTION = "vedette-standby";
+
     /** The REPLCONF option, with the value 1, of a client that follows the stream but must not count as a copy of the data. */
     public static final String READER_OPTION = "vedette-reader";
 

@@ -73,6 +73,11 @@ public final class CommandDecoder {
         return null;
     }
 
+    /** Returns the number of bytes after the command that {@link #next} has just returned. */
+    public int unreadBytes() {
+        return input.available();
+    }
+
     /** Continues reading a multibulk command. Returns true when the command, which may be empty, is complete. */
     private boolean array() throws RespFormatException {
         if (missing == 0) {

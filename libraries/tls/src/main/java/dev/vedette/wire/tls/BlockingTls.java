@@ -17,10 +17,10 @@ public final class BlockingTls {
         this.engine = engine;
     }
 
-    /** Uses the current certificates of an encryption that {@link Encryption#ofClient} has created. */
+    /** Uses the current certificates of an encryption for outgoing connections. */
     public static BlockingTls of(Encryption client) {
         client.reloadIfDue();
-        return new BlockingTls((JdkEngine) client.outgoing(), client.names());
+        return new BlockingTls(client.blocking(), client.names());
     }
 
     /** Runs the handshake and returns the encrypted socket. The host is sent as SNI unless it is an IP address. */

@@ -275,6 +275,10 @@ public final class Encryption implements Reloadable {
         return Objects.requireNonNull(engines.current().outgoing(), "outgoing TLS is not configured");
     }
 
+    JdkEngine blocking() {
+        return Objects.requireNonNull(engines.current().blocking(), "outgoing TLS is not configured");
+    }
+
     /** RFC 6066 forbids IP addresses and a trailing dot in SNI. */
     static @Nullable String serverName(String host) {
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;

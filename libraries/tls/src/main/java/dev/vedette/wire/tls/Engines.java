@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * connection that verifies its peer therefore uses the JDK, unless a {@link BoringSslUpgrade} applies.
  *
  * @param outgoing null unless the settings encrypt outgoing connections
+ * @param blocking the same for blocking sockets, which only the JDK supports
  * @param library describes the engine for incoming connections
  * @param server null in a process that only connects
  * @param client a separate certificate for outgoing connections, or null
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 record Engines(
         TlsEngine incoming,
         @Nullable TlsEngine outgoing,
+        @Nullable JdkEngine blocking,
         BoringSslUpgrade upgrade,
         String library,
         @Nullable KeyMaterial server,
@@ -65,12 +67,12 @@ record Engines(
         TlsEngine incoming = needsJdk == null
                 ? BoringSslEngine.server(server, verifier, policy, accept, handshakes)
                 : new JdkEngine(server, verifier, policy, accept, handshakes);
-        TlsEngine outgoing = null;
-        if (settings.outgoing()) {
-            outgoing = settings.library() == Library.BORINGSSL
-                    ? BoringSslEngine.client(presented, verifier, policy, null, handshakes)
-                    : new JdkEngine(presented, verifier, policy, AcceptPolicy.UNUSED, handshakes);
-        }
+        JdkEngine blocking = settings.outgoing()
+                ? new JdkEngine(presented, verifier, policy, AcceptPolicy.UNUSED, handshakes)
+                : null;
+        TlsEngine outgoing = settings.outgoing() && settings.library() == Library.BORINGSSL
+                ? BoringSslEngine.client(presented, verifier, policy, null, handshakes)
+                : blocking;
         String library = needsJdk == null ? "BoringSSL" : "the JDK, because " + needsJdk;
         BoringSslUpgrade upgrade = BoringSslUpgrade.of(server, presented, verifier, policy, settings, handshakes);
         HostNameCheck names = null;
@@ -81,7 +83,7 @@ record Engines(
                 notices = List.of(HostNameCheck.unnamedWarning(server.leaf(), settings.nodeHost()));
             }
         }
-        return new Engines(incoming, outgoing, upgrade, library, server, client, trust, names, notices);
+        return new Engines(incoming, outgoing, blocking, upgrade, library, server, client, trust, names, notices);
     }
 
     static Engines ofClient(
@@ -96,7 +98,7 @@ record Engines(
         TrustStore trust = TrustStore.read(caFile, null);
         KeyMaterial client =
                 identity == null ? null : read(identity, trust, level, previous == null ? null : previous.client);
-        TlsEngine engine = new JdkEngine(
+        JdkEngine engine = new JdkEngine(
                 client,
                 caFile == null ? systemCas(environment) : new PeerVerifier(() -> trust, level),
                 HandshakePolicy.defaults(),
@@ -108,7 +110,8 @@ record Engines(
                         trust,
                         client == null ? List.of() : List.of(client.leaf()),
                         HostNameCheck.otherNames(environment));
-        return new Engines(engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust, names, List.of());
+        return new Engines(
+                engine, engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust, names, List.of());
     }
 
     private static TrustManager systemCas(Map<String, String> environment) throws TlsException {

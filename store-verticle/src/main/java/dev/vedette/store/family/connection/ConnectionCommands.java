@@ -21,10 +21,12 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.state.change.SiteState;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.topology.StandbyPosition;
 import dev.vedette.wire.resp.RedisVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -36,11 +38,13 @@ public final class ConnectionCommands {
     private static final byte[] EMPTY = {};
 
     private final ServerConfig config;
+    private final SiteState site;
     private final ClientState clients;
     private final Users users;
     private final Login login;
 
-    public ConnectionCommands(ServerConfig config, ClientState clients, Users users) {
+    public ConnectionCommands(ServerConfig config, ClientState clients, Users users, SiteState site) {
+        this.site = site;
         this.config = config;
         this.clients = clients;
         this.users = users;
@@ -67,7 +71,7 @@ public final class ConnectionCommands {
                         .arity(-1)
                         .flags(FAST, SENTINEL, ALLOW_SUBSCRIBED, HEALTH_CHECK)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
-                        .runs(ConnectionCommands::ping),
+                        .runs(this::ping),
                 connection("quit", "Closes the connection.")
                         .arity(-1)
                         .flags(ALLOW_BUSY, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, NOT_QUEUED, ALLOW_SUBSCRIBED)
@@ -93,7 +97,13 @@ public final class ConnectionCommands {
         call.out().bulk(args.array(arg), args.offset(arg), args.length(arg));
     }
 
-    private static void ping(Call call) {
+    private void ping(Call call) {
+        StandbyPosition position = call.fromMaster() && call.argc() == 2
+                ? StandbyPosition.parse(call.args().latin(1))
+                : null;
+        if (position != null) {
+            site.setPositions(site.storedPositions().with(position));
+        }
         if (call.argc() > 2) {
             call.fail(Errors.arity("ping"));
         } else if (call.session().inPubSubMode()) {

@@ -10,12 +10,15 @@ import static dev.vedette.commands.CommandFlag.SKIP_SLOWLOG;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.net.HostPort;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.DeferredCall;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.state.change.SiteState;
+import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.reply.Replies;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
@@ -23,6 +26,8 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapJson;
 import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.StandbyReport;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -30,15 +35,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The CONTROL command. Its replies never wait for a commit or a pause, because they are needed to end such waits. */
+/** The CONTROL command. The voters' requests never wait for a commit or a pause, because they are needed to end such waits. */
 public final class ControlCommands {
 
     private static final String SINCE = "7.0.0";
     private static final long TIMEOUT_MILLIS_MAX = 3_600_000;
 
     private final ControlAgent agent;
+    private final Dataset dataset;
 
-    public ControlCommands(ControlAgent agent) {
+    public ControlCommands(ControlAgent agent, Dataset dataset) {
+        this.dataset = dataset;
         this.agent = agent;
     }
 
@@ -54,6 +61,12 @@ public final class ControlCommands {
                         subcommand("map", "Returns the node's newest map.", 2, this::map),
                         subcommand("poll", "Returns the node's report once it has changed.", 4, this::poll),
                         subcommand("put", "Delivers a committed map.", 3, this::put),
+                        command("standby", "Returns how far this master has followed the active group.")
+                                .since(SINCE)
+                                .group("server")
+                                .arity(2)
+                                .flags(ADMIN, NOSCRIPT, LOADING, NO_MULTI, CommandFlag.SHOWS_DATA)
+                                .runs(this::standby),
                         Help.of(
                                 "control",
                                 SINCE,
@@ -66,7 +79,9 @@ public final class ControlCommands {
                                 "POLL <sequence> <timeout-ms>",
                                 "    Return the node's report as soon as its sequence number differs.",
                                 "PUT <json>",
-                                "    Deliver a committed map. Returns the node's report.")));
+                                "    Deliver a committed map. Returns the node's report.",
+                                "STANDBY",
+                                "    Return how far this master has followed the active group.")));
     }
 
     private static Command subcommand(String name, String summary, int arity, Command.Handler handler) {
@@ -80,6 +95,26 @@ public final class ControlCommands {
 
     private void map(Call call) {
         write(call.out(), agent.state().map());
+    }
+
+    /** The reply waits like that of a read, so it is committed and from the current master. */
+    private void standby(Call call) {
+        ClusterMap map = agent.map();
+        Shard own = agent.state().shard();
+        if (map == null || own == null || call.onReplica() || dataset.persistence.isLoading()) {
+            call.fail("ERR This server is not the master of a group of nodes");
+            return;
+        }
+        SiteState site = dataset.control.site;
+        write(
+                call.out(),
+                new StandbyReport(
+                        site.isStandby(),
+                        own.id(),
+                        map.slotsOf(own),
+                        dataset.replication.replid(),
+                        dataset.changes.dataOffset(),
+                        site.positions()));
     }
 
     private void put(Call call) {

@@ -31,6 +31,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.DatasetFeatures;
 import dev.vedette.store.replication.role.AckWait;
 import dev.vedette.store.replication.role.AckWait.Goal;
+import dev.vedette.store.replication.role.CommittedReaders;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.Roles;
@@ -64,6 +65,7 @@ public final class ReplicationCommands {
     private final AccessControl access;
     private final ControlAgent control;
     private final CatchUpCommands catchUp;
+    private final CommittedReaders readers;
 
     public ReplicationCommands(
             Instance instance,
@@ -73,7 +75,9 @@ public final class ReplicationCommands {
             ReplicationOutbox outbox,
             AccessControl access,
             ControlAgent control,
-            CatchUpCommands catchUp) {
+            CatchUpCommands catchUp,
+            CommittedReaders readers) {
+        this.readers = readers;
         this.catchUp = catchUp;
         this.control = control;
         this.log = instance.log;
@@ -398,6 +402,10 @@ public final class ReplicationCommands {
             call.fail("NOMASTERLINK " + fenced);
             return;
         }
+        if (call.onReplica() && session.replica.isCommittedOnly()) {
+            call.fail("NOMASTERLINK Only a master knows which changes are committed");
+            return;
+        }
         if (call.onReplica() && !dataset.replication.isLinkUp()) {
             call.fail("NOMASTERLINK Can't SYNC while not connected with my master");
             return;
@@ -460,7 +468,11 @@ public final class ReplicationCommands {
                 details.identity() != null,
                 !bareSync
                         && !dataset.control.isManaged()
-                        && roles.emptyMaster.mayHoldLostData(session.userName(), replid)));
+                        && roles.emptyMaster.mayHoldLostData(session.userName(), replid),
+                details.isCommittedOnly()));
+        if (details.isCommittedOnly()) {
+            readers.add(session);
+        }
     }
 
     /** Returns the replica's announced IP address, or its remote address if it announced none. */
@@ -493,6 +505,11 @@ public final class ReplicationCommands {
         for (int i = 1; i < call.argc(); i += 2) {
             if (call.args().is(i, "ack")) {
                 return; // the client is not a replica yet; ACK never gets a reply
+            } else if (call.args().is(i, ReplicaProfile.STANDBY_OPTION) && details.isCommittedOnly()) {
+                readers.standbyReported(
+                        call.session(),
+                        call.args().isInteger(i + 1) ? call.args().integer(i + 1) : 0);
+                return;
             } else if (call.args().is(i, "getack")) {
                 if (call.fromMaster()) {
                     outbox.acknowledgementWanted();

@@ -540,6 +540,10 @@ public final class InfoReport {
         field("repl_backlog_first_byte_offset", first);
         field("repl_backlog_histlen", backlog ? Math.max(0, offset - first + 1) : 0);
         dataset.control.info().forEach(this::field);
+        dataset.control
+                .site
+                .info(instance.clock.nowMillis(), !state.isReplica())
+                .forEach(this::field);
         if (state.replacedDataFile() != null) {
             field("replaced_data_file", state.replacedDataFile());
         }

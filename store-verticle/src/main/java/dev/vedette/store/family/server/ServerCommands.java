@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** DBSIZE, FLUSHDB, FLUSHALL, SWAPDB, TIME and LOLWUT. */
 public final class ServerCommands {
@@ -32,12 +33,18 @@ public final class ServerCommands {
 
     private final Dataset dataset;
     private final ClientState clients;
+    private final LongConsumer beforeFlush;
     private final Runnable afterFlushAll;
     private final Consumer<Call> afterIndexFlush;
 
-    /** Creates the commands. {@code afterFlushAll} runs after FLUSHALL has emptied all databases. */
+    /** {@code beforeFlush} receives the number of keys to be deleted. {@code afterFlushAll} runs after FLUSHALL has emptied all databases. */
     public ServerCommands(
-            Dataset dataset, ClientState clients, Runnable afterFlushAll, Consumer<Call> afterIndexFlush) {
+            Dataset dataset,
+            ClientState clients,
+            LongConsumer beforeFlush,
+            Runnable afterFlushAll,
+            Consumer<Call> afterIndexFlush) {
+        this.beforeFlush = beforeFlush;
         this.dataset = dataset;
         this.clients = clients;
         this.afterFlushAll = afterFlushAll;
@@ -102,6 +109,7 @@ public final class ServerCommands {
         if (rejectInvalidFlushMode(call)) {
             return;
         }
+        beforeFlush.accept(call.db().size());
         call.addChanges(empty(call, call.db()));
         call.propagation().force();
         call.out().ok();
@@ -111,6 +119,7 @@ public final class ServerCommands {
         if (rejectInvalidFlushMode(call)) {
             return;
         }
+        beforeFlush.accept(call.keyspace().size());
         for (int i = 0; i < call.keyspace().databaseCount(); i++) {
             dataset.persistence.countChanges(empty(call, call.db(i))); // count before the save below
         }

@@ -2,8 +2,10 @@ package dev.vedette.store.persistence.aof;
 
 import static java.lang.System.Logger.Level.INFO;
 
+import dev.vedette.file.FlushCopy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -374,6 +376,14 @@ final class AofFiles {
             Manifest next = manifest.withoutHistory();
             persist(out == null || detached ? next : positioned(next, history, written));
         }
+    }
+
+    /** Keeps the files as they are now, because a flush follows. */
+    void keepBeforeFlush(FlushCopy copy, Path directory) throws IOException {
+        if (out == null || detached) {
+            throw new IOException("the AOF is incomplete");
+        }
+        FlushCopies.keep(copy, directory, name, manifest, written.length());
     }
 
     /** Deletes a base file that will not be installed. */

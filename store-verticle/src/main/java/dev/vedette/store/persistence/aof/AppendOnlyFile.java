@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.bus.local.StreamBytes;
 import dev.vedette.file.FileErrors;
+import dev.vedette.file.FlushCopy;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.state.change.ChangeStream;
@@ -14,6 +15,8 @@ import dev.vedette.store.state.disk.StreamMark;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
         void add(String event, long millis);
     }
 
+    private static final long PRUNE_MILLIS = 5000;
     private static final long RETRY_MILLIS = 1000;
     private static final long RETRY_MILLIS_MAX = 16_000;
 
@@ -65,6 +69,9 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
 
     private long retryAtMillis;
     private boolean abandoned;
+
+    /** When to check the copies from before flushes, or the maximum if there are none. */
+    private long pruneAtMillis;
 
     /** Receives the outcome of start-up; null afterwards. */
     private @Nullable Consumer<@Nullable String> onStarted;
@@ -339,11 +346,57 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
         }
     }
 
+    // ------------------------------------------------------------------ flushes
+
+    /** Call before a command deletes this many keys at once. */
+    public void beforeFlush(long keys) {
+        if (keys == 0
+                || status.phase() != Phase.ON
+                || dataset.persistence.isLoading()
+                || config.getInt("flush-undo-seconds") == 0) {
+            return;
+        }
+        flushChanges.run();
+        FlushCopy copy = FlushCopy.in(config.directory(), Instant.ofEpochMilli(now()), keys);
+        Path directory = appender.directory();
+        appender.writer().submit(files -> files.keepBeforeFlush(copy, directory), failure -> {
+            pruneAtMillis = 0;
+            log.log(
+                    WARNING,
+                    failure == null
+                            ? "A flush has deleted " + keys + " keys. To undo it, see 'vedette restore --list "
+                                    + config.directory() + "'."
+                            : "Cannot keep the data from before a flush: " + FileErrors.describe(failure));
+        });
+    }
+
+    private void pruneFlushCopies() {
+        if (now() < pruneAtMillis || dataset.persistence.isLoading()) {
+            return;
+        }
+        pruneAtMillis = Long.MAX_VALUE;
+        Path directory = config.directory();
+        int seconds = config.getInt("flush-undo-seconds");
+        Instant oldest = Instant.ofEpochMilli(now()).minusSeconds(seconds);
+        if (seconds > 0 || config.runsInNode()) {
+            environment.workers().execute(() -> {
+                try {
+                    if (FlushCopies.prune(directory, oldest, directory.toFile().getUsableSpace(), log)) {
+                        environment.loop().execute(() -> pruneAtMillis = Math.min(pruneAtMillis, now() + PRUNE_MILLIS));
+                    }
+                } catch (IOException failure) {
+                    log.log(WARNING, "Cannot delete the data from before a flush: " + FileErrors.describe(failure));
+                }
+            });
+        }
+    }
+
     // ------------------------------------------------------------------ periodic work
 
     /** Must be called about ten times a second, between commands. */
     public void tick() {
         appender.tick();
+        pruneFlushCopies();
         if (!dataset.replication.isReplica() && !dataset.persistence.isLoading()) {
             datasetReplaced(); // in case a promotion has interrupted a full sync
         }

@@ -6,6 +6,7 @@ import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
+import dev.vedette.topology.StandbyPosition;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbPieces;
 import dev.vedette.wire.rdb.RdbSink;
@@ -44,6 +45,9 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
         if (style.stamped()) {
             byte[] stamp = ByteText.bytes("#TS:" + style.nowMillis() / 1000 + "\r\n");
             output.write(stamp, 0, stamp.length);
+        }
+        for (StandbyPosition position : style.standby().all()) {
+            command(ByteText.bytes("PING"), ByteText.bytes(position.text()));
         }
         for (byte[] library : style.functions()) {
             command(ByteText.bytes("FUNCTION"), ByteText.bytes("LOAD"), library);

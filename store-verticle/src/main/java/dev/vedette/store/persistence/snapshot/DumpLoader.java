@@ -206,6 +206,7 @@ public final class DumpLoader {
         keyspace.adopt(dump.keyspace());
         state.setFunctionLibraries(dump.functions());
         state.definitions.loaded(dump.definitions());
+        state.site.setPositions(dump.standby());
     }
 
     private boolean usesChecksum() {
@@ -499,6 +500,7 @@ public final class DumpLoader {
                     builder.dropped(),
                     builder.functions(),
                     builder.definitions(),
+                    builder.standby(),
                     builder.point(),
                     builder.isAofBase(),
                     builder.hasExpiredKeys(),

@@ -4,6 +4,8 @@ import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.topology.MapJson;
+import dev.vedette.topology.StandbyPositions;
 import dev.vedette.wire.rdb.DefinitionRecord;
 import dev.vedette.wire.rdb.RdbSink;
 import dev.vedette.wire.rdb.RdbVersion;
@@ -40,7 +42,9 @@ record DumpStyle(
         boolean stamped,
         List<byte[]> functions,
         List<byte[][]> definitions,
+        StandbyPositions standby,
         int keyDelayMicros) {
+    static final String STANDBY_FIELD = "vedette-standby";
 
     /** The eviction metadata to write for each key, which depends on maxmemory-policy. */
     enum Usage {
@@ -81,6 +85,7 @@ record DumpStyle(
                 config.getBool("aof-timestamp-enabled"),
                 List.copyOf(state.functionLibraries),
                 state.definitions.current(),
+                state.site.storedPositions(),
                 config.getInt("rdb-key-save-delay"));
     }
 
@@ -95,15 +100,16 @@ record DumpStyle(
                 usedMemoryBytes,
                 point,
                 switch (contents) {
-                    case ALL -> version;
+                    case ALL, ALL_AS_COMMANDS -> version;
                     case ALL_FOR_VALKEY -> RdbVersion.VALKEY_9;
                     case FUNCTIONS, NOTHING -> RdbVersion.BASELINE;
                 },
                 aofBase,
-                commands,
-                stamped,
+                contents == SnapshotContents.ALL_AS_COMMANDS,
+                false,
                 contents == SnapshotContents.NOTHING ? List.of() : functions,
                 contents.hasKeys() ? definitions : List.of(),
+                standby,
                 keyDelayMicros);
     }
 
@@ -134,6 +140,9 @@ record DumpStyle(
             if (point.localWrites()) {
                 out.aux("vedette-local-writes", 1);
             }
+        }
+        if (!standby.all().isEmpty()) {
+            out.aux(STANDBY_FIELD, MapJson.write(standby));
         }
         out.aux("aof-base", aofBase ? 1 : 0);
         for (byte[] library : functions) {

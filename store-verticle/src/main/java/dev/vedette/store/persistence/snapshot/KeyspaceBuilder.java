@@ -13,6 +13,7 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.topology.StandbyPositions;
 import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbString;
@@ -78,6 +79,7 @@ final class KeyspaceBuilder extends ValueBuilder {
     private boolean aofBase;
     private boolean expiredKeys;
     private boolean localWrites;
+    private StandbyPositions standby = StandbyPositions.NONE;
     private @Nullable String replid;
     private long offset = -1;
     private int streamDatabase = -1;
@@ -135,6 +137,10 @@ final class KeyspaceBuilder extends ValueBuilder {
                 : new ReplicationPoint(id, offset, streamDatabase, localWrites);
     }
 
+    StandbyPositions standby() {
+        return standby;
+    }
+
     boolean isAofBase() {
         return aofBase;
     }
@@ -162,6 +168,7 @@ final class KeyspaceBuilder extends ValueBuilder {
                                 "RDB memory usage when created %.2f Mb",
                                 usedMemoryBytes / (1024.0 * 1024)));
             }
+            case DumpStyle.STANDBY_FIELD -> standby = StandbyPositions.parse(value);
             case "aof-preamble" -> {
                 if (number(value) != 0) {
                     aofBase = true;

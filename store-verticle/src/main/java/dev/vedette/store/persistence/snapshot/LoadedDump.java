@@ -1,6 +1,7 @@
 package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.keyspace.Keyspace;
+import dev.vedette.topology.StandbyPositions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public record LoadedDump(
         List<DroppedKey> dropped,
         List<byte[]> functions,
         List<byte[][]> definitions,
+        StandbyPositions standby,
         @Nullable ReplicationPoint point,
         boolean isAofBase,
         boolean hasExpiredKeys,

@@ -14,6 +14,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
+import dev.vedette.store.replication.role.Applications;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.ReplicationReports;
@@ -50,6 +51,7 @@ public final class ControlledStore implements Store {
     private final QuorumDirective directive;
     private final ControlledRole role;
     private final Commits commits;
+    private final SiteRole site;
     private final ServerResources resources;
     private ReplicaLimits replicaLimits;
     private boolean leaving;
@@ -90,6 +92,7 @@ public final class ControlledStore implements Store {
         role = new ControlledRole(
                 instance, dataset, clients, dispatcher, roles, siblings, directive::rewriteConfigSoon);
         commits = new Commits(instance, dataset, clients.commits, roles, outbox);
+        site = new SiteRole(instance, dataset, new Applications(clients.registry, dispatcher), outbox);
         resources = new ServerResources(instance, dataset, dispatcher, memory, stats, environment);
         replicaLimits = readReplicaLimits(config);
         Clock clock = new LoopClock(instance, time);
@@ -313,7 +316,8 @@ public final class ControlledStore implements Store {
     }
 
     @Override
-    public void obey(@Nullable ClusterMap map) {
+    public void obey(@Nullable ClusterMap map, @Nullable Shard own) {
+        site.obey(map, own);
         dataset.control.obey(map);
         instance.setSwitch(Switch.EXACT_REPLICA, dataset.control.hasWriteQuorum());
     }
@@ -326,6 +330,7 @@ public final class ControlledStore implements Store {
     @Override
     public void mapSettled(ClusterMap map) {
         directive.follow(agent, map);
+        site.settle(map);
     }
 
     @Override

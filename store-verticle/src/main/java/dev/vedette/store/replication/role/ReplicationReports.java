@@ -99,7 +99,7 @@ public final class ReplicationReports {
                 }
             }
             case ToStore.AppendToStream append -> {
-                if (!state.isReplica() && !pauseGuard.holds() && !failover.awaitsMap()) {
+                if (!state.isReplica() && !pauseGuard.holds() && !failover.awaitsMap() && !dataset.changes.markTime()) {
                     dataset.changes.appendSignal(append.bytes().getBytes());
                 }
             }

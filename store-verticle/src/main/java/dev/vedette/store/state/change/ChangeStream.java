@@ -59,6 +59,7 @@ public final class ChangeStream {
     private @Nullable Recorder recorder;
     private @Nullable Tap tap;
     private byte[] tapped = NONE;
+    private @Nullable TimeMarks timeMarks;
     private IntSupplier masterDatabase = () -> 0;
 
     private boolean muted;
@@ -96,6 +97,20 @@ public final class ChangeStream {
     public void recordTo(Recorder file, IntSupplier selectedByMaster) {
         recorder = file;
         masterDatabase = selectedByMaster;
+    }
+
+    /** Makes a master date its changes, or stops that for null. */
+    public void setTimeMarks(@Nullable TimeMarks marks) {
+        timeMarks = marks;
+    }
+
+    /** Appends a time mark if one is due, and returns whether it has. Call it on a master, between units. */
+    public boolean markTime() {
+        byte[] mark = timeMarks == null || !isOpen() ? null : timeMarks.next();
+        if (mark != null) {
+            appendSignal(mark);
+        }
+        return mark != null;
     }
 
     /** Sets or removes the tap. Set one only between commands. */
@@ -324,6 +339,7 @@ public final class ChangeStream {
     }
 
     private void endStreamUnit(boolean wrap) {
+        markTime();
         for (int i = 0; i < count; i++) {
             long length = commandBytes(i);
             if (tap != null) {

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** How the map of quorum mode or cluster mode restricts this server. Written by the {@code control} package. */
 public final class ControlState {
 
+    public final SiteState site;
+
     private boolean managed;
     private boolean writeQuorum;
     private @Nullable String refusal;
@@ -19,6 +21,10 @@ public final class ControlState {
     private Supplier<Map<String, Object>> clusterInfo = Map::of;
     private BooleanSupplier replicasMayGetAhead = () -> false;
     private BooleanSupplier joined = () -> true;
+
+    public ControlState(SiteState site) {
+        this.site = site;
+    }
 
     public void obey(@Nullable ClusterMap map) {
         managed = map != null;

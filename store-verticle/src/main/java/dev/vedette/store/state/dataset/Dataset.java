@@ -13,6 +13,7 @@ import dev.vedette.store.state.extension.ExtensionStates;
 import dev.vedette.store.state.gate.ReplyGate;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.stats.ServerStats;
+import dev.vedette.topology.StandbyPositions;
 
 /** The keys, the stream of their changes, and how far that stream is replicated and persisted. */
 public final class Dataset {
@@ -21,7 +22,7 @@ public final class Dataset {
     public final ChangeStream changes;
     public final KeyChanges keyChanges;
     public final ReplicationState replication = new ReplicationState();
-    public final ControlState control = new ControlState();
+    public final ControlState control;
     public final AckRequests ackRequests;
     public final KeyOffsets keyOffsets;
     public final ReplyGate gate;
@@ -34,6 +35,8 @@ public final class Dataset {
     public Dataset(Keyspace keyspace, ChangeStream changes, ClientState clients, Instance instance, ServerStats stats) {
         this.keyspace = keyspace;
         this.changes = changes;
+        control = new ControlState(persistence.site);
+        control.site.watch(instance.config.group().supersedingTerm()::get);
         gate = new ReplyGate(changes, clients.commits);
         gate.addReader(appendOnly);
         ackRequests = new AckRequests(replication, changes);
@@ -51,5 +54,6 @@ public final class Dataset {
             keyspace.database(i).clear();
         }
         extensions.flushed();
+        control.site.setPositions(StandbyPositions.NONE);
     }
 }

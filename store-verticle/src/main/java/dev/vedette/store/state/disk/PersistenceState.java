@@ -1,6 +1,7 @@
 package dev.vedette.store.state.disk;
 
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.state.change.SiteState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,9 @@ public final class PersistenceState {
     public final LoadState load = new LoadState();
 
     public final ExtensionDefinitions definitions = new ExtensionDefinitions();
+
+    /** Holds a standby's positions, which dumps save. */
+    public final SiteState site = new SiteState();
 
     private final List<byte[]> libraries = new ArrayList<>();
 

@@ -155,7 +155,8 @@ public final class Eviction {
     }
 
     private boolean ignoresMaxMemory() {
-        return dataset.replication.isReplica() && instance.settings().replicaIgnoreMaxMemory;
+        return dataset.control.site.isStandby()
+                || (dataset.replication.isReplica() && instance.settings().replicaIgnoreMaxMemory);
     }
 
     private boolean isImporting() {

@@ -26,6 +26,7 @@ public final class ReplicaDetails {
     private boolean psync2;
     private boolean rdbOnly;
     private boolean reader;
+    private boolean committedOnly;
     private SnapshotContents contents = SnapshotContents.ALL;
     private @Nullable CopyIdentity identity;
 
@@ -68,6 +69,11 @@ public final class ReplicaDetails {
                         ServerVersion.valkey(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
             }
             case ReplicaProfile.READER_OPTION -> reader = value.equals("1");
+            case ReplicaProfile.COMMITTED_OPTION -> {
+                committedOnly = true;
+                vedette = true;
+                contents = args.is(i + 1, "commands") ? SnapshotContents.ALL_AS_COMMANDS : contents;
+            }
             case "rdb-only" -> {
                 if (!args.isInteger(i + 1)) {
                     return Errors.NOT_AN_INTEGER;
@@ -125,6 +131,11 @@ public final class ReplicaDetails {
     /** Returns whether the client sent {@link ReplicaProfile#READER_OPTION}. */
     public boolean isReader() {
         return reader;
+    }
+
+    /** Returns whether the client sent {@link ReplicaProfile#COMMITTED_OPTION}. */
+    public boolean isCommittedOnly() {
+        return committedOnly;
     }
 
     public int listeningPort() {

@@ -1,36 +1,24 @@
 package dev.vedette.tools.transfer.check;
 
-import dev.vedette.client.BlockingConnection;
-import dev.vedette.client.Endpoint;
-import dev.vedette.client.ShardedGroups;
-import dev.vedette.net.HostPort;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.command.ToolException;
-import dev.vedette.tools.servers.ServerConnections;
 import dev.vedette.tools.transfer.deployment.Side;
 import dev.vedette.tools.transfer.destination.TransferTarget;
 import dev.vedette.tools.transfer.report.Findings;
-import dev.vedette.topology.ClusterMap;
 import dev.vedette.wire.resp.Reply;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a sharded group the source's ACL users that it lacks, as users of the whole group. Their passwords travel as hashes. */
-public record GroupUsers(Side source, Side target, ClusterMap map) {
+public record GroupUsers(Side source, Side target, TargetGroup group) {
     /** Returns null unless the target is a sharded group of nodes. */
     public static @Nullable GroupUsers of(Side source, TransferTarget target) throws ToolException {
-        Endpoint master = target.masters().getFirst().address();
-        ServerConnections nodes = target.side().nodes();
-        return nodes.info(master).text(ShardedGroups.INFO_FIELD).isEmpty()
-                ? null
-                : ServerConnections.parseMap(nodes.queryIfAllowed(master, "CONTROL", "MAP"))
-                        .map(map -> new GroupUsers(source, target.side(), map))
-                        .orElse(null);
+        TargetGroup group = TargetGroup.of(
+                target.side().nodes(), target.masters().getFirst().address());
+        return group == null || !group.map().sharded() ? null : new GroupUsers(source, target.side(), group);
     }
 
     /** Returns false if the source does not reveal its users' rules, so that none can be copied. */
@@ -40,7 +28,7 @@ public record GroupUsers(Side source, Side target, ClusterMap map) {
         for (Map.Entry<String, List<String>> user : wanted.entrySet()) {
             List<String> own = present.get(user.getKey());
             if (own == null) {
-                request(List.of("DRYRUN", "SETUSER"), user);
+                setUser(true, user);
             } else if (!own.containsAll(user.getValue().stream()
                     .filter(rule -> rule.startsWith("#"))
                     .toList())) {
@@ -57,7 +45,7 @@ public record GroupUsers(Side source, Side target, ClusterMap map) {
         Map<String, List<String>> missing = usersOf(source);
         missing.keySet().removeAll(usersOf(target).keySet());
         for (Map.Entry<String, List<String>> user : missing.entrySet()) {
-            request(List.of("SETUSER"), user);
+            setUser(false, user);
             out.println("Copied the user " + ByteText.decode(user.getKey()) + ".");
         }
     }
@@ -74,26 +62,11 @@ public record GroupUsers(Side source, Side target, ClusterMap map) {
         return users;
     }
 
-    /** Tries the voters in turn, because one may be down or run no server. */
-    private void request(List<String> action, Map.Entry<String, List<String>> user) throws ToolException {
-        byte[][] command = ByteText.bytes(
-                Stream.of(List.of("SENTINEL", "NODE"), action, List.of(user.getKey(), "reset"), user.getValue())
-                        .flatMap(List::stream)
-                        .toList());
-        String problem = "the group has no voter";
-        for (String voter : map.voters()) {
-            HostPort address = HostPort.parse(voter);
-            try (BlockingConnection node =
-                    target.nodes().connector().openSentinel(List.of(Endpoint.of(address.host(), address.port())))) {
-                if (!(node.call(command) instanceof Reply.Error(String error))) {
-                    return;
-                }
-                problem = error.startsWith("REDIRECT") ? problem : error.replaceFirst("^(REFUSED|ERR) ", "");
-            } catch (IOException | ToolException unreachable) {
-                problem = String.valueOf(unreachable.getMessage());
-            }
+    private void setUser(boolean dryRun, Map.Entry<String, List<String>> user) throws ToolException {
+        String problem = group.setUser(dryRun, user.getKey(), user.getValue());
+        if (problem != null) {
+            throw ToolException.refused(
+                    "cannot copy the user " + ByteText.decode(user.getKey()) + " to the target: " + problem);
         }
-        throw ToolException.refused(
-                "cannot copy the user " + ByteText.decode(user.getKey()) + " to the target: " + problem);
     }
 }

@@ -3,6 +3,7 @@ package dev.vedette.tools.transfer.offline;
 import static dev.vedette.tools.disk.DurableFiles.name;
 
 import dev.vedette.tools.command.ToolException;
+import dev.vedette.tools.connection.CredentialOptions;
 import dev.vedette.tools.datafile.AofReplay;
 import dev.vedette.tools.datafile.DataFiles;
 import dev.vedette.tools.datafile.FileReport;
@@ -35,15 +36,23 @@ public final class RestoreSource {
     @Parameters(
             paramLabel = "SOURCE",
             description =
-                    "A backup, an RDB file, an AOF directory or manifest, or a single-file AOF. For a running deployment, also a cluster backup.")
+                    "A backup, an RDB file, an AOF directory or manifest, a single-file AOF, or the target of a continuous backup. For a"
+                            + " running deployment, also a cluster backup.")
     private Path source = Path.of("");
 
     @Option(
             names = "--until",
             paramLabel = "TIME",
-            description = "Restore an AOF up to and including this second: Unix seconds, or ISO 8601 such as"
-                    + " 2026-03-14T09:26:53Z. Needs aof-timestamp-enabled.")
+            description =
+                    "Restore a continuous backup or an AOF up to and including this second: Unix seconds, or ISO 8601 such as"
+                            + " 2026-03-14T09:26:53Z. Except on nodes, an AOF needs aof-timestamp-enabled.")
     private @Nullable String until;
+
+    @Option(
+            names = "--before-flush",
+            paramLabel = "TIME",
+            description = "Like --until, but stop before the first FLUSHALL or FLUSHDB of this second.")
+    private @Nullable String beforeFlush;
 
     @Option(
             names = "--include-undated",
@@ -76,8 +85,32 @@ public final class RestoreSource {
                 .path();
     }
 
+    /** Selects all data of an RDB file that has been derived from the source. */
+    public void replaceWith(Path rdb) {
+        source = rdb;
+        until = null;
+        beforeFlush = null;
+    }
+
+    /** Returns the last second to restore, or {@link Timeline#END}. */
+    public long second() throws ToolException {
+        CredentialOptions.require(until == null || beforeFlush == null, "use only one of --until and --before-flush");
+        String time = until != null ? until : beforeFlush;
+        return time == null ? Timeline.END : Timeline.parse(time);
+    }
+
+    public boolean stopsAtFlush() {
+        return beforeFlush != null;
+    }
+
     Timeline timeline() throws ToolException {
-        return new Timeline(until == null ? Timeline.END : Timeline.parse(until));
+        return new Timeline(second(), stopsAtFlush());
+    }
+
+    /** Verifies an AOF with timestamps, and replays it up to this second in a new directory. Returns the RDB file. */
+    public Path replay(Path manifest, Timeline timeline, Path directory) throws IOException, ToolException {
+        ServerDirectives config = settings.read();
+        return AofReplay.toRdb(verifiedUpTo(DataFiles.of(manifest), timeline, config), config, directory);
     }
 
     static VerifiedRdb toRdb(List<FileReport> reports, ServerDirectives config, ReplaySpace space)
@@ -109,7 +142,7 @@ public final class RestoreSource {
         }
     }
 
-    List<FileReport> verify(DataFiles files, Timeline timeline, ServerDirectives config, PrintWriter out)
+    private List<FileReport> verifiedUpTo(DataFiles files, Timeline timeline, ServerDirectives config)
             throws IOException, ToolException {
         List<FileReport> reports = Verification.of(files, config, timeline);
         for (FileReport report : reports) {
@@ -121,8 +154,17 @@ public final class RestoreSource {
                         + (repairable ? " To cut the damaged tail, run: " + settings.repairCommand(files, false) : ""));
             }
         }
-        if (until != null) {
+        if (timeline.hasTarget()) {
             timeline.requireTargetReached(includeUndated);
+        }
+        return reports;
+    }
+
+    List<FileReport> verify(DataFiles files, Timeline timeline, ServerDirectives config, PrintWriter out)
+            throws IOException, ToolException {
+        List<FileReport> reports = verifiedUpTo(files, timeline, config);
+        if (stopsAtFlush() && !timeline.isAtFlush()) {
+            throw ToolException.refused("there is no flush in the second " + Timeline.format(second()));
         }
         if (reports.isEmpty()
                 || (!files.hasManifest()

@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.vedette</groupId>
+    <artifactId>vedette</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>vedette-archive</artifactId>
+  <name>Vedette: archive</name>
+  <description>The files of a continuous backup, and the times to which they can be restored.</description>
+
+  <dependencies>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
+  </dependencies>
+</project>
