@@ -93,7 +93,7 @@ timed-%:
 
 # These mostly wait. The histories and the upgrade have their own network namespaces. Beside the Java tests, they would starve.
 test-two-at-a-time:
-	@$(MAKE) --no-print-directory -k -j 2 $(addprefix timed-test-,history-round-servers history-round-nodes upgrade-round chart)
+	@$(MAKE) --no-print-directory -k -j 2 $(addprefix timed-test-,history-round-servers history-round-nodes standby-round upgrade-round chart)
 
 # These test the first round's jars. Only Failsafe's second goal fails, so the tests of every module run.
 PROGRAM_TESTS = vedette/system/**/*IT vedette/system/**/*Live vedette/junit5/**/*IT
@@ -111,6 +111,10 @@ test-history-round-sharded: HISTORY = --kinds sharded --cases partition-readers,
 test-history-round-servers test-history-round-nodes test-history-round-sharded:
 	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
 		$(KEEP_BUILD) system-tests/check_history.py --rounds 1 $(HISTORY); fi
+
+test-standby-round:
+	@$(TOOLS) if $(NEED) namespaces 'the check of a standby' && $(NEED) python 'the check of a standby'; then \
+		$(KEEP_BUILD) system-tests/check_standby.py; fi
 
 test-stability-round:
 	@$(TOOLS) if $(foreach need,namespaces python environments redis,$(NEED) $(need) 'the check for false failovers' &&) true; then \

@@ -12,7 +12,7 @@ lacks() {
 }
 
 if [ "${1:-}" = --dry-run ]; then
-  for need in redis browser node openssl python jdk17 promtool flake8 mypy shellcheck actionlint helm redis_py eslint; do
+  for need in redis browser node openssl python jdk17 promtool flake8 mypy shellcheck actionlint helm redis_py seaweedfs eslint; do
     ! lacks $need || echo "Missing: $need"
   done
   exit 0
@@ -71,6 +71,7 @@ from_conda node nodejs=26 node npm
 from_conda openssl openssl=3.0 openssl
 from_conda jdk17 openjdk=17
 from_conda helm kubernetes-helm helm
+from_conda seaweedfs seaweedfs weed
 [ "${1:-}" != gradle ] || from_conda gradle gradle=9 gradle
 if [ "${1:-}" = celery ] && lacks celery && conda_install celery redis-py; then
   ln -sf "$prefix/bin/python" "$VEDETTE_TOOLS/bin/celery-python"

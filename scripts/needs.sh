@@ -64,6 +64,9 @@ probe() {
     redis_py)
       remedy="redis-py 7 or later. Install micromamba, and run 'make tools'."
       redis-py-python -c 'import redis; assert redis.VERSION[0] >= 7' ;;
+    seaweedfs)
+      remedy="SeaweedFS, as an S3 server. Install it, or run 'make tools' with micromamba on PATH."
+      on_path weed ;;
     gradle)
       remedy="Gradle 9.1 or later. Install it, or put micromamba on PATH."
       on_path gradle ;;

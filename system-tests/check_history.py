@@ -33,7 +33,7 @@ from fixture.cluster import Cluster
 from fixture.group import Group
 from fixture.network import Namespaces, interrupt_on_signals
 from fixture.node_group import NodeGroup
-from fixture.program import Program, vedette
+from fixture.program import LIGHT_JAVA_OPTIONS, Program, vedette
 from fixture.replicated import Layout, Replicated
 from fixture.resp import ErrorReply
 from fixture.sharded_group import ShardedGroup
@@ -163,10 +163,7 @@ def parse_options() -> argparse.Namespace:
 def main() -> None:
     options = parse_options()
     interrupt_on_signals()
-    # The load is light, so the optimizing compiler would only take CPU time from the other nodes.
-    os.environ.setdefault("VEDETTE_JAVA_OPTS",
-                          "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
-                          " -XX:ArchiveRelocationMode=0 -Xmx256m")
+    os.environ.setdefault("VEDETTE_JAVA_OPTS", LIGHT_JAVA_OPTIONS)
     with contextlib.ExitStack() as stack:
         if options.fsync_delay:
             stack.enter_context(slow_disk.preloaded(options.fsync_delay)).touch()

@@ -46,6 +46,7 @@ BENCHMARKS = {benchmark.plan.name: benchmark for benchmark in [
               options=[PUBLISH_ALONE], peers=["valkey9"]),
     Benchmark(Plan("shards", round_seconds=3), "Three sharded nodes beside a Valkey cluster: writes, faults, memory; needs cc; 8 min",
               peers=["valkey9"]),
+    Benchmark(Plan("recovery", round_seconds=3), "The cost and the delays of a continuous backup and a standby group; 4 min", peers=[]),
     Benchmark(Plan("large", dataset_gib=large.DEFAULT_GIB), "3 GiB of large values or in one collection: rate, p99, memory; 25 min",
               options=[value("--gb", "dataset_gib", "GiB of data", positive)]),
     Benchmark(Plan("eviction", eviction_on_peers=True), "Resident memory at maxmemory while value sizes shift, and after deletes; 21 min",

@@ -17,7 +17,8 @@ from fixture.waiting import require
 
 from . import (checkout, churn, clusters, cold, commands, console, cores, cutovers, documents, embedded, eviction, failovers, first_calls,
                footprint, histories, hosts, large, limits, lua, master_port, nodes, outages, partitions, persistence, production,
-               proportion, quorums, replication, shards, single_client, startup, sweep, tails, texts, tls, usage, vectors, workloads)
+               proportion, quorums, recovery, replication, shards, single_client, startup, sweep, tails, texts, tls, usage, vectors,
+               workloads)
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -63,6 +64,7 @@ SECTIONS |= {
     "master-port": Section(master_port.method, master_port.measure, master_port.CASES, master_port.ranking),
     "outage": Section(outages.method, outages.measure, outages.CASES),
     "production": Section(production.method, production.measure, production.CASES),
+    "recovery": Section(recovery.method, recovery.measure, recovery.CASES),
     "shards": Section(shards.method, shards.measure, shards.CASES),
     "cores": Section(cores.method, cores.measure, cores.CASES),
     "churn": Section(churn.method, churn.measure, churn.CASES),

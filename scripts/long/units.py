@@ -78,6 +78,7 @@ def programs() -> Iterator[Unit]:
                 yield Unit(f"history/{kind}-{part}",
                            f"system-tests/check_history.py --kinds {kind} --first-round {first} --rounds {rounds}",
                            "build", "namespaces")
+        yield Unit("history/standby", "system-tests/check_standby.py --rounds 5", "build", "namespaces")
         yield Unit("history/unconfirmed", "system-tests/check_history.py --kinds unconfirmed", "build", "namespaces")
         yield Unit("history/slow-disks", "system-tests/check_history.py --kinds quorum,nodes --rounds 1 --fsync-delay 20",
                    "build", "namespaces")

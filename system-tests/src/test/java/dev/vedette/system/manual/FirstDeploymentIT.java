@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the new user's path and the production recipe as printed, on {@link Host}s behind the page's firewall rules. The notation is that of {@link
+ * Runs the new user's path, the production recipe and the disaster recovery as printed, on {@link Host}s behind the page's firewall rules. The notation is that of {@link
  * ManualCommandsIT}, with a host's name before each prompt. The "new version" of the upgrade is this build under another path.
  */
 @CpuHeavy
@@ -36,13 +36,15 @@ class FirstDeploymentIT {
     @Test
     @Needs({Need.NAMESPACES, Need.BASH, Need.REDIS})
     void everyCommandPrintsItsOutput() throws IOException {
-        play("first-deployment", 4);
+        connectHosts(4);
+        play("getting-started/first-deployment");
     }
 
     @Test
     @Needs({Need.NAMESPACES, Need.BASH, Need.REDIS, Need.OPENSSL, Need.PROMTOOL})
     void theProductionRecipeWorksAsPrinted() throws IOException {
-        play("production", 3);
+        connectHosts(3);
+        play("getting-started/production");
         // From one master port, the status finds and trusts the group's other hosts.
         hostsOf("app")
                 .getFirst()
@@ -54,9 +56,19 @@ class FirstDeploymentIT {
                         + " | grep -q 'Without a password'");
     }
 
-    private void play(String name, int servers) throws IOException {
-        connectHosts(servers);
-        Page page = Page.read(Page.ROOT.resolve("docs/getting-started/" + name + ".md"));
+    @Test
+    @Needs({Need.NAMESPACES, Need.MOUNTS, Need.BASH, Need.REDIS})
+    void theDisasterRecoveryWorksAsPrinted() throws IOException {
+        connectHosts(6);
+        Files.createDirectories(directory.resolve("shared/backup"));
+        for (Host host : hosts.values()) {
+            host.run("mount --bind " + directory.resolve("shared") + " /mnt");
+        }
+        play("operating/disaster-recovery");
+    }
+
+    private void play(String name) throws IOException {
+        Page page = Page.read(Page.ROOT.resolve("docs/" + name + ".md"));
         for (String step : String.join("\n", page.console()).split("\n(?=\\w*\\$ )", -1)) {
             String prompt = step.substring(0, step.indexOf('$'));
             Example example = Example.parse(

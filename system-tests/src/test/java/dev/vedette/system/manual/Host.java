@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 final class Host implements AutoCloseable {
 
     /** A reader would repeat these until the deployment has caught up. */
-    private static final Pattern REPEATABLE = Pattern.compile("(vedette (status|group remove)|grep|ls"
-            + "|redis-cli( -p \\d+)? (ping|get|info|sentinel (ckquorum|get-master-addr-by-name)))\\b.*");
+    private static final Pattern REPEATABLE = Pattern.compile(
+            "(vedette (status|group remove|restore \\S+ --list)|grep|ls"
+                    + "|redis-cli( -h \\S+)?( -p \\d+)? (ping|get|info|sentinel (ckquorum|get-master-addr-by-name)))\\b.*");
 
     /** Replies are formatted as on a terminal. The tests run as root, and each host's home is named after its address. */
     private static final String PROFILE = """
@@ -34,7 +35,7 @@ final class Host implements AutoCloseable {
     /** Starts the shell. Call {@link #logIn} next. */
     Host(Path home) throws IOException {
         outputs = Files.createDirectories(home.resolve(".outputs"));
-        shell = Program.of("unshare", "--net", "bash")
+        shell = Program.of("unshare", "--net", "--mount", "bash")
                 .in(home)
                 .env("HOME", home.toString())
                 .env("PATH", Checkout.file("bin") + ":" + System.getenv("PATH"))

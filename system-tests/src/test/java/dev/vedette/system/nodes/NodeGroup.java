@@ -32,7 +32,7 @@ public final class NodeGroup implements AutoCloseable {
     /** The servers of a sharded node also use the next ports. */
     public final int serverPort = Ports.range(8);
 
-    final int sentinelPort = Ports.reserve();
+    public final int sentinelPort = Ports.reserve();
     final int consolePort = Ports.reserve();
     public final int masterPort = Ports.reserve();
     private final Path root;
@@ -43,6 +43,9 @@ public final class NodeGroup implements AutoCloseable {
 
     /** The operator's password. */
     String password = FIRST_PASSWORD;
+
+    /** Variables for the nodes and the tools. */
+    public Map<String, String> environment = Map.of();
 
     /** Adjusts the command lines of the nodes that start later. */
     UnaryOperator<Program> adjustment = UnaryOperator.identity();
@@ -58,7 +61,7 @@ public final class NodeGroup implements AutoCloseable {
         return subnet + "." + node;
     }
 
-    Path home(int node) {
+    public Path home(int node) {
         return root.resolve("node" + node);
     }
 
@@ -97,6 +100,7 @@ public final class NodeGroup implements AutoCloseable {
                                         "--warm-up",
                                         "no"),
                                 more)
+                        .env(environment)
                         .in(root)));
         restart(node);
     }
@@ -141,6 +145,7 @@ public final class NodeGroup implements AutoCloseable {
     public Program.Result run(Object... arguments) throws IOException {
         return Program.bin("vedette", arguments)
                 .in(root)
+                .env(environment)
                 .env("REDISCLI_AUTH", password)
                 .run();
     }

@@ -30,6 +30,12 @@ class NoticeIT {
         assertEquals(Set.of(), unlisted);
     }
 
+    @Test
+    void namesTheJarsOfTheS3Client() throws IOException {
+        assertTrue(Files.exists(LIB.resolve("s3/s3.jar")));
+        assertTrue(Files.readString(Path.of("..", "NOTICE")).contains("in lib/s3/"));
+    }
+
     private static Set<Path> jars(String glob) throws IOException {
         Set<Path> jars = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(LIB, glob)) {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A module type with commands that create, change and read a value. Each constant is named after its ACL category. */
-enum Sample {
+public enum Sample {
     JSON("ReJSON-RL", "JSON.SET KEY $ {\"name\":\"é\",\"list\":[]}", "JSON.ARRAPPEND KEY $.list #", "JSON.GET KEY"),
     BLOOM("MBbloom--", "BF.RESERVE KEY 0.001 100", "BF.ADD KEY #", "BF.INFO KEY"),
     CUCKOO("MBbloomCF", "CF.RESERVE KEY 100", "CF.ADD KEY #", "CF.INFO KEY"),
@@ -42,12 +42,12 @@ enum Sample {
         this.read = read;
     }
 
-    String category() {
+    public String category() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns a command that changes the value if the positive number is new. */
-    String[] write(String key, int number) {
+    public String[] write(String key, int number) {
         return write.replace("#", Integer.toString(number)).replace("KEY", key).split(" ");
     }
 
@@ -71,7 +71,7 @@ enum Sample {
     }
 
     /** Creates a key of each type. Its name is the prefix and the category. */
-    static void createAll(TestClient client, String prefix) throws IOException {
+    public static void createAll(TestClient client, String prefix) throws IOException {
         for (Sample sample : values()) {
             sample.create(client, prefix + sample.category());
         }
