@@ -50,7 +50,7 @@ class Nodes(NodeGroup):
         node.tls = self.tls
         return node
 
-    def start_forwarder(self, port: int) -> Node:
+    def start_forwarder(self, port: int, *options: str) -> Node:
         return self.forwarders[self.servers[0].host]
 
 

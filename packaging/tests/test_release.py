@@ -45,7 +45,8 @@ class ReleaseTest(unittest.TestCase):
 
     def test_the_sbom_lists_every_jar(self):
         listed = {each["name"] for each in json.loads(self.file(".cdx.json").read_text())["components"]}
-        jars = {re.sub(r"(-linux-\w+|-natives-desktop)?\.jar", "", name.rpartition("/")[2]) for name in self.names(".tar.gz") if name.endswith(".jar")}
+        jars = {re.sub(r"(-linux-\w+|-natives-desktop)?\.jar", "", name.rpartition("/")[2])
+                for name in self.names(".tar.gz") if name.endswith(".jar")}
         self.assertEqual(set(), (jars - {"launcher"} | {"openjdk", "preact", "chart.js"}) - listed)
         self.assertIn("pkg:deb/", self.file(f"-image-{self.architecture}.cdx.json").read_text())
 

@@ -1,6 +1,7 @@
 package dev.vedette.search;
 
 import static dev.vedette.commands.CommandFlag.DENYOOM;
+import static dev.vedette.commands.CommandFlag.FOLLOWS_MAP;
 import static dev.vedette.commands.CommandFlag.READONLY;
 import static dev.vedette.commands.CommandFlag.TOUCHES_ARBITRARY_KEYS;
 import static dev.vedette.commands.CommandFlag.WRITE;
@@ -77,6 +78,7 @@ final class SearchCommands {
             reads("_ft.shard", "Internal: runs one shard's part of a query.", -2)
                     .syntax("request+"),
             drops("_ft.define", "Internal: applies a definition that another shard has received.")
+                    .flags(FOLLOWS_MAP)
                     .syntax("request+"));
 
     static final List<ModuleCommand> SUGGESTIONS = List.of(

@@ -50,6 +50,8 @@ public enum CommandFlag {
     CONTROL_PLANE,
     /** The command runs on a node that the voters have not given a role. */
     ALLOW_NO_ROLE,
+    /** The command applies a change of the map, so it also writes on a standby. */
+    FOLLOWS_MAP,
     /** The command describes the node's own data. As in Redis Cluster, it runs on a cluster node that awaits its role. */
     COUNTS_OWN_DATA,
     /** The command deletes all keys, which CLUSTER RESET requires. */

@@ -130,7 +130,7 @@ public final class CommandChecks {
             return dataset.control.refusal();
         }
         String ofSite = dependsOnData(anyFlags) && !command.has(CommandFlag.LOADING)
-                ? dataset.control.site.refusal(write)
+                ? dataset.control.site.refusal(write && !command.has(CommandFlag.FOLLOWS_MAP))
                 : null;
         if (ofSite != null) {
             return ofSite;

@@ -81,7 +81,9 @@ final class ClusterShards implements Shards {
     public @Nullable Committed definitions() {
         ClusterMap map = state.layout().map();
         Set<String> followers = map.definitions().followers();
-        if (map.featureLevel() < FeatureLevel.DEFINITIONS || map.shards().size() == 1 && followers.isEmpty()) {
+        // The standby of a group of nodes takes the definitions from the map, even of a single shard.
+        boolean alone = map.shards().size() == 1 && followers.isEmpty() && map.group() == null;
+        if (map.featureLevel() < FeatureLevel.DEFINITIONS || alone) {
             return null;
         }
         boolean flushed = changes.agent().isPending(MapChange.ClearDefinitions.class);
