@@ -59,9 +59,10 @@ public record ArchiveReplay(OpenArchive open, Archive archive, GroupHistory hist
         open.groups().forEach((id, history) -> ranges.put(id, history.restorable()));
         ranges.keySet().removeIf(id -> !id.startsWith(groupPrefix));
         CredentialOptions.require(!ranges.isEmpty(), open.address() + " has no group " + groupPrefix);
-        List<String> able = ranges.keySet().stream()
-                .filter(id ->
-                        ranges.get(id).stream().anyMatch(range -> second == Timeline.END || range.contains(second)))
+        List<String> able = ranges.entrySet().stream()
+                .filter(group ->
+                        group.getValue().stream().anyMatch(range -> second == Timeline.END || range.contains(second)))
+                .map(Map.Entry::getKey)
                 .toList();
         if (able.size() > 1) {
             throw ToolException.refused(open.address() + " has the backups of several groups. Choose one with --group: "

@@ -47,10 +47,11 @@ public record SiteRules(
     /** Returns the group whose stream, users and indexes this one takes, or null. */
     public @Nullable PeerSite followed() {
         PeerSite other = known();
-        boolean leads = other != null
-                && (other.site().term() > site().term()
-                        || (other.site().term() == site().term()
-                                && !other.site().standby()));
+        if (other == null) {
+            return null;
+        }
+        long ahead = other.site().term() - site().term();
+        boolean leads = ahead > 0 || (ahead == 0 && !other.site().standby());
         return leads && site().standby() && other.site().peerId().equals(group.id()) ? other : null;
     }
 
