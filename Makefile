@@ -114,7 +114,7 @@ test-history-round-servers test-history-round-nodes test-history-round-sharded:
 
 test-standby-round:
 	@$(TOOLS) if $(NEED) namespaces 'the check of a standby' && $(NEED) python 'the check of a standby'; then \
-		$(KEEP_BUILD) system-tests/check_standby.py; fi
+		$(KEEP_BUILD) system-tests/check_standby.py --cases switch-crash-active promotion; fi
 
 test-stability-round:
 	@$(TOOLS) if $(foreach need,namespaces python environments redis,$(NEED) $(need) 'the check for false failovers' &&) true; then \

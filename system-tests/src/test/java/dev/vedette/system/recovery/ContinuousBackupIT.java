@@ -90,7 +90,7 @@ class ContinuousBackupIT {
         long first = Eventually.match("a restorable time", this::restorableSecond, second -> second > 0);
         try (StepWriter writer = new StepWriter(group)) {
             long last = injectFaults(writer);
-            writer.close();
+            writer.stop();
             Eventually.match("the archive has the last step", this::restorableSecond, second -> second >= last);
             String shard = fillFirstPage();
             String listing = tool(0, "restore", target, "--list");

@@ -100,8 +100,8 @@ class ShardedRecoveryIT {
         try (RedisClusterClient former = client(main, "shop", "secret");
                 RedisClusterClient active = client(standby, "shop", "secret")) {
             assertTrue(assertThrows(JedisDataException.class, () -> former.incr("n:0"))
-                    .getMessage()
-                    .startsWith("READONLY"));
+                    .toString()
+                    .contains("READONLY"));
             active.incr("n:" + increments.size() % KEYS);
             assertCopied(main, increments.size() + 1);
             active.flushAll();

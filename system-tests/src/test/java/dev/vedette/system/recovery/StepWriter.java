@@ -104,8 +104,12 @@ final class StepWriter implements AutoCloseable {
                 count + " steps are restored, but " + confirmed + " were confirmed and " + sent + " sent");
     }
 
+    void stop() {
+        stopping = true;
+    }
+
     @Override
     public void close() {
-        stopping = true;
+        stop();
     }
 }

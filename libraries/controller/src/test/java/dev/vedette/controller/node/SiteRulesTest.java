@@ -1,5 +1,6 @@
 package dev.vedette.controller.node;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -22,6 +23,7 @@ import dev.vedette.topology.WriteQuorum;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -31,6 +33,8 @@ class SiteRulesTest {
 
     private static final class Side {
         ClusterMap map;
+
+        @Nullable
         PeerSite seen;
 
         Side(String id, Map<String, String> fixed) {
@@ -47,20 +51,24 @@ class SiteRulesTest {
                     .after(new MapChange.AdmitMember("m", new Group.Member(id + ":26379", id + ":1")));
         }
 
+        Group group() {
+            return requireNonNull(map.group());
+        }
+
         Site site() {
             return map.site();
         }
 
         SiteRules rules(boolean reachable) {
-            return new SiteRules(map, map.group(), seen, reachable);
+            return new SiteRules(map, group(), seen, reachable);
         }
 
-        void commit(MapChange change) {
+        void commit(@Nullable MapChange change) {
             map = change == null ? map : map.after(change);
         }
 
         void learn(Side other) {
-            seen = PeerSite.of(other.map, other.map.group(), false);
+            seen = PeerSite.of(other.map, other.group(), false);
             for (MapChange next = rules(true).next(NOW);
                     next != null;
                     next = rules(true).next(NOW)) {
@@ -103,9 +111,11 @@ class SiteRulesTest {
         assertEquals(List.of(true, false), List.of(a.site().standby(), b.site().standby()));
         assertEquals(
                 7,
-                new StandbyPositions(a.rules(true).followed().site().origin())
-                        .in(a.site().period("a"))
-                        .resumable("y", SlotSet.ALL)
+                requireNonNull(new StandbyPositions(requireNonNull(a.rules(true).followed())
+                                        .site()
+                                        .origin())
+                                .in(a.site().period("a"))
+                                .resumable("y", SlotSet.ALL))
                         .offset());
     }
 
@@ -141,14 +151,13 @@ class SiteRulesTest {
     @Test
     void theStandbyTakesTheUsers() {
         pair(a, b);
-        b.commit(new MapChange.EditSettings(
-                new Group.Edit(b.map.group().revision() + 1, 0, true, "own", "", "on"), null));
+        b.commit(new MapChange.EditSettings(new Group.Edit(b.group().revision() + 1, 0, true, "own", "", "on"), null));
         a.commit(new MapChange.EditSettings(
-                new Group.Edit(a.map.group().revision() + 1, 0, true, "default", "", "on #1"), "default"));
+                new Group.Edit(a.group().revision() + 1, 0, true, "default", "", "on #1"), "default"));
         b.learn(a);
         assertEquals(
                 new Group.Settings(Map.of("default", "on #1", "own", ""), Map.of(), "default"),
-                b.map.group().settings());
+                b.group().settings());
     }
 
     @Test
@@ -166,11 +175,12 @@ class SiteRulesTest {
                         case 1 -> {
                             one.rules(true).checkSwitch(one.at(NOW, 0), NOW);
                             other.commit(other.rules(true)
-                                    .handOver(one.map.group().id(), one.site().term()));
+                                    .handOver(one.group().id(), one.site().term()));
                         }
                         case 2 ->
                             one.commit(one.rules(true)
-                                    .activation(one.at(NOW, one.seen.site().term())));
+                                    .activation(one.at(
+                                            NOW, requireNonNull(one.seen).site().term())));
                         default -> one.learn(other);
                     }
                 } catch (Refusal refused) {
@@ -185,8 +195,8 @@ class SiteRulesTest {
             for (int round = 0; round < 4; round++) {
                 Side one = sides.get(round % 2);
                 one.learn(sides.get(1 - round % 2));
-                one.commit(
-                        one.rules(true).activation(one.at(NOW, one.seen.site().term())));
+                one.commit(one.rules(true)
+                        .activation(one.at(NOW, requireNonNull(one.seen).site().term())));
             }
             assertEquals(
                     1, sides.stream().filter(side -> !side.site().standby()).count(), "seed " + seed);

@@ -31,9 +31,11 @@ final class SiteRole {
     /** Call before any command runs under this map. */
     void obey(@Nullable ClusterMap map, @Nullable Shard own) {
         Group group = map == null ? null : map.group();
-        boolean listed = map != null && group != null && own != null;
         dataset.control.site.obey(group, map == null || own == null ? SlotSet.EMPTY : map.slotsOf(own));
-        dataset.changes.setTimeMarks(listed ? new TimeMarks(instance.clock::nowMillis, map, own) : null);
+        dataset.changes.setTimeMarks(
+                map == null || group == null || own == null
+                        ? null
+                        : new TimeMarks(instance.clock::nowMillis, map, own));
         if (retainsBacklog != dataset.control.site.hasReaders()) {
             retainsBacklog = !retainsBacklog;
             outbox.tellAtOnce(new ToReplication.RetainBacklog(retainsBacklog));
