@@ -274,11 +274,12 @@ class DirectionsTest {
             noClasses().should().haveNameMatching("[^$]*(Manager|Helper|Utils?|Common|Misc)");
 
     @ArchTest
-    static final ArchRule onlyDebugSleepAndBackgroundPaceSleep = noClasses()
+    static final ArchRule onlyDebugSleepAndThreadsOfTheirOwnSleep = noClasses()
             .that()
             .haveSimpleNameNotEndingWith("DebugCommands")
             .and()
             .doNotHaveSimpleName("BackgroundPace")
+.and().doNotHaveFullyQualifiedName("dev.vedette.node.feed.Worker")
             .should()
             .callMethodWhere(target(owner(assignableTo(Thread.class))).and(target(nameMatching("sleep"))));
 

@@ -228,7 +228,7 @@ public final class StoreServer {
         outbox = records;
         master = fromMaster;
         readers = new CommittedReaders(clock, dataset, clients, records);
-        standby = new StandbyFeed(clock, dataset, dispatcher, clients.registry.nextId(), readers);
+        standby = new StandbyFeed(clock, dataset, dispatcher, readers);
         roles = new Roles(
                 instance,
                 dataset,

@@ -1,4 +1,5 @@
 package dev.vedette.wire.resp;
+import org.jetbrains.annotations.ApiStatus;
 
 import dev.vedette.syntax.Words;
 import io.vertx.core.buffer.Buffer;
@@ -74,6 +75,7 @@ public final class CommandDecoder {
     }
 
     /** Returns the number of bytes after the command that {@link #next} has just returned. */
+    @ApiStatus.Internal
     public int unreadBytes() {
         return input.available();
     }

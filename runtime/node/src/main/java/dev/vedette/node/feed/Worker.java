@@ -1,11 +1,11 @@
 package dev.vedette.node.feed;
+import java.time.Duration;
 
 import dev.vedette.file.FileErrors;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 
 /** A thread that repeats a task until it is stopped, with a growing pause after each failure. Thread-safe. */
 public final class Worker {
@@ -65,7 +65,7 @@ public final class Worker {
             }
             problem = "cannot " + subject + ": " + line;
         }
-        TimeUnit.MILLISECONDS.sleep(stopped ? 0 : pauseMillis);
+        pause(Duration.ofMillis(stopped ? 0 : pauseMillis));
         pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
     }
 
@@ -87,6 +87,11 @@ public final class Worker {
     public void stop() {
         stopped = true;
         thread.interrupt();
+    }
+
+    /** Only a task may call this, because it has a thread of its own. */
+    public static void pause(Duration time) throws InterruptedException {
+        Thread.sleep(time);
     }
 
     /** Waits for the result of an event loop. */

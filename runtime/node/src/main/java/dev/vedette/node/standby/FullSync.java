@@ -20,9 +20,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 
 /** Replaces the keys of some slots of a standby. Nothing changes until the snapshot is on this disk and committed, and the old data is saved. */
 record FullSync(StreamAccess server, CommittedFeed feed, Batches batches, Path directory, System.Logger log) {
@@ -77,7 +77,7 @@ record FullSync(StreamAccess server, CommittedFeed feed, Batches batches, Path d
         Future<Boolean> saved = server.saveCopy(file, hasOwnData);
         while (!saved.isComplete()) {
             keepAlive();
-            TimeUnit.MILLISECONDS.sleep(20);
+            Worker.pause(Duration.ofMillis(20));
         }
         if (Worker.await(saved)) {
             log.log(

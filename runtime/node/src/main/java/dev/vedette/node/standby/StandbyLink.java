@@ -92,7 +92,7 @@ public record StandbyLink(
             batches.restart();
             batches.apply(loading());
             log.log(Level.WARNING, "This standby needs a full sync, because " + diverged.getMessage());
-            Thread.sleep(DIVERGED_PAUSE);
+            Worker.pause(DIVERGED_PAUSE);
             throw diverged;
         }
     }

@@ -46,12 +46,12 @@ public final class StandbyFeed extends CommandFeed {
     }
 
     public StandbyFeed(
-            ServerClock clock, Dataset dataset, Dispatcher dispatcher, long sessionId, CommittedReaders readers) {
+            ServerClock clock, Dataset dataset, Dispatcher dispatcher, CommittedReaders readers) {
         super(dataset.keyspace, dispatcher, false);
         this.clock = clock;
         this.dataset = dataset;
         this.readers = readers;
-        session = new Session(sessionId, this, clock.nowMillis());
+        session = new Session(-1, this, clock.nowMillis());
         session.becomeMaster();
         session.options.set(Flag.SLOT_IMPORT, true);
     }
