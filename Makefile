@@ -85,7 +85,7 @@ test-system: test test-second-round ## Then run the rest of .ci/run on the same 
 # These often leave a core idle. The build of the last release gets it, and with -j 2 the simulations do too.
 test-second-round: test-first-round
 	@$(TOOLS) ! scripts/needs.sh has namespaces || { $(MAVEN_ENV) nice -n 19 $(LAST_RELEASE) > /dev/null; } & \
-		$(SUBMAKE) -k $(addprefix timed-test-,modules programs alerts-round stability-round history-round-sharded); status=$$?; \
+		$(SUBMAKE) -k $(addprefix timed-test-,modules programs stability-round history-round-sharded standby-round); status=$$?; \
 		wait; $(call PHASE,test-two-at-a-time) && exit $$status
 
 timed-%:
@@ -93,7 +93,7 @@ timed-%:
 
 # These mostly wait. The histories and the upgrade have their own network namespaces. Beside the Java tests, they would starve.
 test-two-at-a-time:
-	@$(MAKE) --no-print-directory -k -j 2 $(addprefix timed-test-,history-round-servers history-round-nodes standby-round upgrade-round chart)
+	@$(MAKE) --no-print-directory -k -j 2 $(addprefix timed-test-,history-round-nodes history-round-servers upgrade-round alerts-round chart)
 
 # These test the first round's jars. Only Failsafe's second goal fails, so the tests of every module run.
 PROGRAM_TESTS = vedette/system/**/*IT vedette/system/**/*Live vedette/junit5/**/*IT

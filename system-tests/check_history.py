@@ -55,6 +55,8 @@ KINDS = {"redis": Layout(Program("Redis", PEER)),
          "sharded": replace(QUORUM, nodes=True, shards=3, servers=5, directives=(), password="history")}
 # Controls show that the checker finds the anomalies that these kinds are known to have.
 CONTROLS = {"redis", "unconfirmed"}
+# A stale read needs a failover that is quicker than the old master's timeout, and no write in flight at the cut.
+CONTROL_ROUNDS_MAX = 3
 
 
 def applies(case: str, kind: str) -> bool:
@@ -101,6 +103,8 @@ def run_rounds(kind: str, deployment: Replicated, pending: list[tuple[str, int]]
             print(f"  Shortest contradiction, {anomalies[0]}", flush=True)
         results[name].add(history, anomalies)
         expected &= kind in CONTROLS or not anomalies
+        if kind == "unconfirmed" and not pending and not results[name].anomalies and results[name].rounds < CONTROL_ROUNDS_MAX:
+            pending.append((name, number + 1))
     return expected
 
 

@@ -279,7 +279,8 @@ class DirectionsTest {
             .haveSimpleNameNotEndingWith("DebugCommands")
             .and()
             .doNotHaveSimpleName("BackgroundPace")
-.and().doNotHaveFullyQualifiedName("dev.vedette.node.feed.Worker")
+            .and()
+            .doNotHaveFullyQualifiedName("dev.vedette.node.feed.Worker")
             .should()
             .callMethodWhere(target(owner(assignableTo(Thread.class))).and(target(nameMatching("sleep"))));
 

@@ -131,7 +131,10 @@ class ShardedNodesIT {
     private void importFromASingleShard() throws IOException {
         try (Deployment single = new Deployment(Files.createDirectory(root.resolve("single")))) {
             Node server = single.startServer("user shop on >secret ~* +@all");
-            try (RedisClient source = RedisClient.create("127.0.0.1", server.port())) {
+            try (RedisClient source = RedisClient.builder()
+                    .hostAndPort("127.0.0.1", server.port())
+                    .clientConfig(patient().build())
+                    .build()) {
                 source.functionLoad(LIBRARY);
                 source.ftCreate("items", FTCreateParams.createParams().prefix("item:"), NumericField.of("price"));
                 IntStream.range(0, 50).forEach(number -> source.hset("item:" + number, "price", "" + number));
@@ -147,13 +150,15 @@ class ShardedNodesIT {
         Eventually.match("the index is complete", () -> shop.ftSearch("items").getTotalResults(), found -> found == 50);
     }
 
+    /** The first function or index of a new process can take longer than Jedis's two seconds. */
+    private static DefaultJedisClientConfig.Builder patient() {
+        return DefaultJedisClientConfig.builder().timeoutMillis(30_000);
+    }
+
     private RedisClusterClient shop() {
         return RedisClusterClient.builder()
                 .nodes(Set.of(new HostAndPort(group.host(4), group.serverPort)))
-                .clientConfig(DefaultJedisClientConfig.builder()
-                        .user("shop")
-                        .password("secret")
-                        .build())
+                .clientConfig(patient().user("shop").password("secret").build())
                 .build();
     }
 

@@ -1,11 +1,11 @@
 package dev.vedette.wire.resp;
-import org.jetbrains.annotations.ApiStatus;
 
 import dev.vedette.syntax.Words;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.vedette.node.feed;
-import java.time.Duration;
 
 import dev.vedette.file.FileErrors;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 

@@ -45,8 +45,7 @@ public final class StandbyFeed extends CommandFeed {
         }
     }
 
-    public StandbyFeed(
-            ServerClock clock, Dataset dataset, Dispatcher dispatcher, CommittedReaders readers) {
+    public StandbyFeed(ServerClock clock, Dataset dataset, Dispatcher dispatcher, CommittedReaders readers) {
         super(dataset.keyspace, dispatcher, false);
         this.clock = clock;
         this.dataset = dataset;

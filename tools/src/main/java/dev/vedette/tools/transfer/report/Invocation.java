@@ -47,9 +47,11 @@ public record Invocation(String name, List<String> parameters, Map<String, Strin
     }
 
     private static String value(CommandLine.Model.ArgSpec argument) {
-        return argument.getValue() instanceof Path path
-                ? ShellWords.quote(path)
-                : ShellWords.quote(String.join(",", argument.originalStringValues()));
+        List<String> typed = argument.originalStringValues();
+        // A command may have replaced its source with a temporary file, and a source may be a URL.
+        return argument.getValue() instanceof Path && !typed.getLast().contains("://")
+                ? ShellWords.quote(Path.of(typed.getLast()))
+                : ShellWords.quote(String.join(",", typed));
     }
 
     public boolean has(String option) {
