@@ -69,10 +69,10 @@ test-build:
 	$(call REACTOR,verify -Dvedette.caches.options=--quick $(TEST_OPTIONS) -Dsurefire.excludes='$(SIMULATIONS)' \
 		-Dit.groups=quick-round $$($(NEED) linux 'the integration tests' || echo -DskipITs))
 
-# Failsafe may be using the default temporary directory, and deletes it.
+# Failsafe may be using the default temporary directory, and deletes it. The simulations run long enough to gain from the optimizing compiler.
 test-simulations:
 	$(MAVEN_ENV) $(SPARE_CPU) mvn -B -ntp -T 2 -P built validate surefire:test $(TEST_OPTIONS) \
-		-Dtest='$(SIMULATIONS)' -Dsurefire.failIfNoSpecifiedTests=false -DtempDir=surefire-simulations
+		-Dtest='$(SIMULATIONS)' -Dsurefire.failIfNoSpecifiedTests=false -DtempDir=surefire-simulations -Dunit.test.jit=
 
 $(AGENT): pom.xml $(wildcard scripts/lint/error-prone*)
 	scripts/lint/error-prone-agent.sh

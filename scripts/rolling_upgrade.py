@@ -12,6 +12,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "system-tests"))
 from fixture.network import interrupt_on_signals  # noqa: E402
+from fixture.program import LIGHT_JAVA_OPTIONS  # noqa: E402
 from fixture.waiting import Unmet  # noqa: E402
 from upgrade import nodes, sentinels, voters  # noqa: E402
 
@@ -23,7 +24,7 @@ def main() -> None:
     if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(MODES):
         sys.exit(__doc__)
     interrupt_on_signals()
-    os.environ.setdefault("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1")  # The load is light.
+    os.environ.setdefault("VEDETTE_JAVA_OPTS", LIGHT_JAVA_OPTIONS)
     old = Path(sys.argv[1]).resolve()
     for mode in sys.argv[2:] or MODES:
         print(f"Mode: {mode}", flush=True)

@@ -20,9 +20,13 @@ import org.jspecify.annotations.Nullable;
 public final class Program {
 
     private static final String JAVA_OPTIONS = "VEDETTE_JAVA_OPTS";
-    /** A short-lived program spends much of its CPU time optimizing, verifying and relocating its classes, and gains nothing from that. */
+    /**
+     * A short-lived program spends much of its CPU time optimizing, verifying and relocating its classes, and gains nothing from that. A server's
+     * delay before compiling is only meant for the optimizing compiler.
+     */
     private static final String QUICK_START =
-            "-XX:TieredStopAtLevel=1 -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0";
+            "-XX:TieredStopAtLevel=1 -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0"
+                    + " -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier0BackedgeNotifyFreqLog=10";
 
     /** The outcome of a process that has exited. */
     public record Result(int status, String out, String err) {

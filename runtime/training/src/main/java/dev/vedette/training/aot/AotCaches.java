@@ -221,7 +221,7 @@ final class AotCaches {
         command.add("-Djava.library.path=" + lib.resolve("native"));
         command.add("-Djava.security.properties=" + lib.resolve("jvm/security.properties"));
         if (quick) {
-            command.add("-XX:TieredStopAtLevel=1");
+            command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:-AOTRecordTraining"));
         }
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", lib.resolve("launcher.jar").toString(), kind.mainClass()));
