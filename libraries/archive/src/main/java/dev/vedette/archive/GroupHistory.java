@@ -75,7 +75,7 @@ public record GroupHistory(Map<String, ShardHistory> shards, List<Part.Settings>
 
     /**
      * Returns the slots to take from each shard, given the shards' last marks up to one time. The later map decides between two owners. A slot
-     * that its source has given up, while its target has not learned that, is complete at the target.
+     * that its source has given up, while its target has not learned that, is complete at the target once that has learned it.
      */
     public static Map<String, SlotSet> owners(Map<String, TimeMark> marks) {
         List<Map.Entry<String, TimeMark>> newestFirst = marks.entrySet().stream()

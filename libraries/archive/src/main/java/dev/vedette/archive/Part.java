@@ -26,7 +26,7 @@ public sealed interface Part {
      * {@code second}.
      *
      * @param parent the {@code replid} of the segment that ends at {@code from}, or {@link #FIRST} if the stream before it was not available
-     * @param slots the number of slots that the shard owns meanwhile
+     * @param slots the number of slots that the shard owns or imports meanwhile
      * @param flushes the seconds with a FLUSHALL or FLUSHDB
      */
     record Segment(

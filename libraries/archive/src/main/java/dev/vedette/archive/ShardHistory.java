@@ -89,6 +89,16 @@ public final class ShardHistory {
                 .flatMap(segment -> planFor(segment, second));
     }
 
+    /** Returns the segments that start at or after the end of this one, in order. */
+    public List<Part.Segment> after(Part.Segment segment) {
+        return segments.stream().filter(later -> later.from() >= segment.to()).toList();
+    }
+
+    /** Like {@link #planFor}, for the stream up to the start of the segment. */
+    public Optional<Plan> planBefore(Part.Segment segment, long second) {
+        return Optional.ofNullable(parentOf(segment)).flatMap(parent -> planFor(parent, second));
+    }
+
     /** Returns the way to a segment from the latest snapshot up to this second. */
     public Optional<Plan> planFor(Part.Segment last, long second) {
         Deque<Part.Segment> path = new ArrayDeque<>();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.nodes.NodeGroup;
 import dev.vedette.system.types.Sample;
 import dev.vedette.testkit.CpuHeavy;
@@ -55,7 +56,7 @@ class ContinuousBackupIT {
         group = new NodeGroup(root, "127.0.61");
         group.environment = UnreliableS3.CREDENTIALS;
         s3 = new UnreliableS3(root.resolve("s3"));
-        plain = new Deployment(Files.createDirectory(root.resolve("plain")));
+        plain = InProcess.deployment(Files.createDirectory(root.resolve("plain")));
     }
 
     @AfterEach

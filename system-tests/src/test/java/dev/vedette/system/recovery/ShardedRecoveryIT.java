@@ -1,9 +1,11 @@
 package dev.vedette.system.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.nodes.NodeGroup;
 import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
@@ -95,6 +97,8 @@ class ShardedRecoveryIT {
             assertCopied(standby, increments.size());
             assertTrue(standby.group(4, 1, "set", "shards", 3).contains("A standby keeps"));
             assertRestores(archive, (began + ended) / 2 + 1);
+            String listing = main.run("restore", archive, "--list").out();
+            assertFalse(listing.contains("Gap"), listing);
         }
         standby.group(0, 1, "switch");
         try (RedisClusterClient former = client(main, "shop", "secret");
@@ -164,7 +168,7 @@ class ShardedRecoveryIT {
 
     /** Restores a second in which slots were moving. */
     private void assertRestores(Path archive, long second) throws IOException {
-        try (Deployment plain = new Deployment(Files.createDirectory(root.resolve("plain")))) {
+        try (Deployment plain = InProcess.deployment(Files.createDirectory(root.resolve("plain")))) {
             Node server = plain.startServer();
             Program.Result result = Program.bin(
                             "vedette",

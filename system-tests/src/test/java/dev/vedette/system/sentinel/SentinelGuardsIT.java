@@ -55,10 +55,11 @@ class SentinelGuardsIT {
         Node sentinel = group.withMaker(Maker.VEDETTE)
                 .startSentinels(1, 1, "sentinel known-replica mymaster 127.0.0.1 " + replica.port())
                 .getFirst();
+        // The sentinel acts on the save points only after another INFO, which is long done at its second hello.
         Eventually.match(
                 "the sentinel has read the save points",
                 () -> TestClient.text(master.port(), "INFO", "commandstats"),
-                text -> text.contains("config|get"));
+                text -> text.contains("config|get") && text.matches("(?s).*cmdstat_publish:calls=(?!1,).*"));
         Eventually.equal(
                 "the replica's master port at the sentinel",
                 "" + master.port(),

@@ -3,6 +3,7 @@ package dev.vedette.system.sharding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.system.nodes.NodeGroup;
 import dev.vedette.testkit.Deployment;
 import dev.vedette.testkit.Eventually;
@@ -129,7 +130,7 @@ class ShardedNodesIT {
     }
 
     private void importFromASingleShard() throws IOException {
-        try (Deployment single = new Deployment(Files.createDirectory(root.resolve("single")))) {
+        try (Deployment single = InProcess.deployment(Files.createDirectory(root.resolve("single")))) {
             Node server = single.startServer("user shop on >secret ~* +@all");
             try (RedisClient source = RedisClient.builder()
                     .hostAndPort("127.0.0.1", server.port())

@@ -115,25 +115,59 @@ public record ArchiveReplay(OpenArchive open, Archive archive, GroupHistory hist
         Map<String, SlotSet> owners = GroupHistory.owners(marks);
         SlotSet missing = owners.values().stream().reduce(SlotSet.ALL, SlotSet::minus);
         if (!missing.isEmpty()) {
-            throw ToolException.refused("cannot restore to " + Timeline.format(second)
-                    + ": no shard in the archive has the slots " + missing);
+            throw lacks(missing);
         }
         SequencedMap<Path, SlotSet> dumps = new LinkedHashMap<>();
         for (Map.Entry<String, SlotSet> owner : owners.entrySet()) {
             Path directory = staging.file(owner.getKey());
+            SlotSet arriving = owner.getValue()
+                    .minus(Objects.requireNonNull(marks.get(owner.getKey())).slots());
             dumps.put(
-                    replayer.replay(
-                            manifestIn(directory),
-                            new Timeline(second, beforeFlush),
-                            staging.file("replay-" + owner.getKey())),
-                    owner.getValue());
-            Directories.delete(directory);
+                    replay(directory, new Timeline(second, beforeFlush), replayer),
+                    owner.getValue().minus(arriving));
+            if (!arriving.isEmpty()) {
+                Path arrival = Files.createDirectory(staging.file("arrival-" + owner.getKey()));
+                ShardHistory.Plan plan = planUntilOwned(owner.getKey(), arriving, arrival);
+                download(owner.getKey(), plan, arrival);
+                dumps.put(replay(arrival, new Timeline(plan.segments().getLast().second()), replayer), arriving);
+            }
         }
         Path merged = staging.file(Part.TIME.format(Instant.ofEpochSecond(second)) + ".rdb");
         RdbMerge.write(dumps, FunctionLibraries::nameOf, merged);
         out.println("Replayed the group " + archive.groupId()
                 + (beforeFlush ? " up to its flush at " : " up to the end of ") + Timeline.format(second) + ".");
         return merged;
+    }
+
+    private static Path replay(Path directory, Timeline timeline, Replayer replayer) throws IOException, ToolException {
+        Path rdb = replayer.replay(
+                manifestIn(directory), timeline, directory.resolveSibling("replay-" + directory.getFileName()));
+        Directories.delete(directory);
+        return rdb;
+    }
+
+    /**
+     * Returns the files up to the moment at which a shard begins to serve slots that their source has already given up. They then have all
+     * their keys and no later write, whatever the shard's clock says.
+     */
+    private ShardHistory.Plan planUntilOwned(String shardId, SlotSet slots, Path scratch)
+            throws IOException, ToolException {
+        ShardHistory shard = Objects.requireNonNull(history.shards().get(shardId));
+        for (Part.Segment later :
+                shard.after(shard.plan(second).orElseThrow().segments().getLast())) {
+            fetch(shardId, List.of(later), scratch);
+            SlotSet owned = firstMark(scratch.resolve(later.name())).slots();
+            Files.delete(scratch.resolve(later.name()));
+            if (slots.minus(owned).isEmpty()) {
+                return shard.planBefore(later, second).orElseThrow(() -> lacks(slots));
+            }
+        }
+        throw lacks(slots);
+    }
+
+    private ToolException lacks(SlotSet slots) {
+        return ToolException.refused(
+                "cannot restore to " + Timeline.format(second) + ": no shard in the archive has the slots " + slots);
     }
 
     private static Path manifestIn(Path directory) {
@@ -145,11 +179,7 @@ public record ArchiveReplay(OpenArchive open, Archive archive, GroupHistory hist
             throws IOException, ToolException {
         List<Part> parts = Stream.<Part>concat(Stream.of(plan.snapshot()), plan.segments().stream())
                 .toList();
-        try (StatusLine _ = StatusLine.of(() -> "Downloading " + Table.count(parts.size(), "file"))) {
-            OpenArchive.inParallel(parts, part -> archive.fetch(shardId, part, directory.resolve(part.name())));
-        } catch (Archive.DamagedException damaged) {
-            throw ToolException.damaged(damaged.getMessage() + ". Nothing was changed.");
-        }
+        fetch(shardId, parts, directory);
         TimeMark mark = firstMark(directory.resolve(plan.segments().getLast().name()));
         Path stream = directory.resolve("stream.aof");
         try (OutputStream out = Files.newOutputStream(stream)) {
@@ -171,6 +201,14 @@ public record ArchiveReplay(OpenArchive open, Archive archive, GroupHistory hist
                         new DataFiles.Part(directory.resolve(plan.snapshot().name()), 1, true),
                         new DataFiles.Part(stream, 1, false))));
         return mark;
+    }
+
+    private void fetch(String shardId, List<Part> parts, Path directory) throws IOException, ToolException {
+        try (StatusLine _ = StatusLine.of(() -> "Downloading " + Table.count(parts.size(), "file"))) {
+            OpenArchive.inParallel(parts, part -> archive.fetch(shardId, part, directory.resolve(part.name())));
+        } catch (Archive.DamagedException damaged) {
+            throw ToolException.damaged(damaged.getMessage() + ". Nothing was changed.");
+        }
     }
 
     private static TimeMark firstMark(Path segment) throws IOException, ToolException {

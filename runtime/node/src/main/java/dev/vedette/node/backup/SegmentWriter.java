@@ -143,7 +143,7 @@ final class SegmentWriter {
                 start.from,
                 feed.replid(),
                 latest.from,
-                start.time.slots().size(),
+                start.time.slots().plus(start.time.importing()).size(),
                 crc.getValue(),
                 List.copyOf(flushes));
         shard.written(segment);

@@ -221,7 +221,11 @@ final class AotCaches {
         command.add("-Djava.library.path=" + lib.resolve("native"));
         command.add("-Djava.security.properties=" + lib.resolve("jvm/security.properties"));
         if (quick) {
-            command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:-AOTRecordTraining"));
+            command.addAll(List.of(
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:-AOTRecordTraining",
+                    "-XX:Tier0InvokeNotifyFreqLog=7",
+                    "-XX:Tier0BackedgeNotifyFreqLog=10"));
         }
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", lib.resolve("launcher.jar").toString(), kind.mainClass()));
