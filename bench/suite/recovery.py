@@ -20,6 +20,7 @@ CLIENTS, PROBES = 16, 20
 ALONE, BACKUP, BOTH, ARCHIVE_LAG, STANDBY_LAG, SWITCH = CASES = [
     f"recovery/{name}" for name in ("set/alone", "set/backup", "set/both", "archive-lag", "standby-lag", "switch")]
 WRITE_PAUSE_S = 0.002
+LAG = "worst lag, ms"
 
 
 def method(plan: Plan) -> str:
@@ -85,7 +86,7 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
                 for case, title, probe in [(ARCHIVE_LAG, "The archive's lag", lambda: archive_lag_ms(main)),
                                            (STANDBY_LAG, "The standby's lag", lambda: standby_lag_ms(pair))]:
                     for _ in range(plan.rounds if case in cases else 0):
-                        results.add(case, title, program.name, {GAP: max(probe() for _ in range(PROBES))})
+                        results.add(case, title, program.name, {LAG: max(probe() for _ in range(PROBES))})
                 for _ in range(plan.rounds if SWITCH in cases else 0):
                     results.add(SWITCH, "A planned switch", program.name, {GAP: switch_gap_ms(pair, writer)})
                     pair.await_healthy()
