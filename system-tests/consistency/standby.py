@@ -114,6 +114,8 @@ def run_promotion(pair: SitePair, name: str, number: int) -> tuple[str, list[Ano
     require(writer.lost(lost.master()) == missing, "the old group differs from the promoted one")
     saved = b"".join(file.read_bytes() for node in lost.servers for file in node.data.glob("replaced-term-*.rdb"))
     require(saved and all(write.key.encode() in saved for write in missing), "the old group has not saved the writes that only it had")
+    status = eventually("a healthy old group", lambda: lost.run_tool("status", lost.sentinels[0].endpoint))
+    require("replaced-term-" in status, f"the status does not name the saved data: {status}")
     return f"{len(writer.acknowledged)} writes, of which the standby lacked {len(missing)}", []
 
 

@@ -85,6 +85,10 @@ public record Archive(ObjectStore store, String groupId) {
         return parts;
     }
 
+    public boolean has(String shardId, Part part) throws IOException {
+        return list(shardId, part.name()).containsKey(part);
+    }
+
     /** Returns a shard's latest segment. It usually lists only the files of this hour. */
     public Optional<Part.Segment> head(String shardId, Instant now) throws IOException {
         String hour = Part.TIME.format(now).substring(0, "uuuuMMddTHH".length());

@@ -5,6 +5,7 @@ import dev.vedette.file.Directories;
 import dev.vedette.file.Fsync;
 import dev.vedette.file.PrivateFiles;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,6 +33,11 @@ public record DirectoryStore(Path root) implements ObjectStore {
         try {
             Files.copy(file, partial);
             AtomicFile.publish(partial, target);
+        } catch (FileSystemException failure) {
+            // A failed copy names its source first.
+            throw failure.getOtherFile() == null
+                    ? failure
+                    : new IOException(root + ": " + failure.getReason(), failure);
         } finally {
             Files.deleteIfExists(partial);
         }

@@ -22,8 +22,19 @@ final class OffsiteRules {
         List<NodeView> masters = view.nodes().stream()
                 .filter(node -> node.role().equals("master") && node.isReporting())
                 .toList();
-        return Stream.concat(backup(masters).stream(), standby(masters).stream())
+        return Stream.of(
+                        backup(masters).stream(),
+                        standby(masters).stream(),
+                        view.nodes().stream().flatMap(OffsiteRules::savedData))
+                .flatMap(conditions -> conditions)
                 .toList();
+    }
+
+    private static Stream<Condition> savedData(NodeView server) {
+        return Stream.of(server.info().text("replaced_data_file"))
+                .filter(file -> file.contains("replaced-term-"))
+                .map(file -> Condition.of(
+                        Severity.INFO, "standby-saved", List.of(server.id()), "server", server.id(), "file", file));
     }
 
     private static Optional<Condition> backup(List<NodeView> masters) {

@@ -4,6 +4,7 @@ import dev.vedette.archive.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -46,6 +47,11 @@ record S3Store(S3Client client, String bucket, String prefix, int partBytes) imp
     }
 
     static IOException failure(SdkException cause) {
+        for (Throwable inner = cause; inner != null; inner = inner.getCause()) {
+            if (inner instanceof UnknownHostException) {
+                return new IOException("cannot resolve " + inner.getMessage(), cause);
+            }
+        }
         String message = cause instanceof S3Exception refusal && refusal.awsErrorDetails() != null
                 ? "status " + refusal.statusCode() + " "
                         + refusal.awsErrorDetails().errorCode() + " "

@@ -203,6 +203,7 @@ class ContinuousBackupIT {
         }
         String report = tool(1, "check", target);
         assertTrue(report.contains(snapshot) && report.contains("is missing, before"), report);
+        assertTrue(tool(1, "restore", target, "-p", restored.port(), "--yes").contains("is missing, before"));
     }
 
     private static String digest(Node server) {

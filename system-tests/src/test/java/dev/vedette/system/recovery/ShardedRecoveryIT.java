@@ -99,6 +99,8 @@ class ShardedRecoveryIT {
             assertRestores(archive, (began + ended) / 2 + 1);
             String listing = main.run("restore", archive, "--list").out();
             assertFalse(listing.contains("Gap"), listing);
+            Files.move(archive, root.resolve("lost-archive"));
+            Files.createDirectory(archive);
         }
         standby.group(0, 1, "switch");
         try (RedisClusterClient former = client(main, "shop", "secret");
@@ -115,6 +117,10 @@ class ShardedRecoveryIT {
                     List.of("flush", 1L),
                     () -> unlessRefused(() -> List.of(former.get("after"), former.dbSize())));
         }
+        Eventually.match(
+                "the emptied target has a new backup",
+                () -> main.run("check", archive).out(),
+                text -> text.contains("OK: "));
         try (Stream<Path> files = Files.walk(root.resolve("main"))) {
             assertEquals(
                     List.of(),

@@ -36,7 +36,10 @@ public final class ArchiveCheck {
                             shard.getValue(), part -> verify(archive, shard.getKey(), part, staging, defects));
                     files += shard.getValue().size();
                 }
-                defects.addAll(open.missingParts(group.getKey()));
+                defects.addAll(open.missingParts(group.getKey(), 0));
+                if (group.getValue().settings().isEmpty()) {
+                    defects.add("the group " + group.getKey() + " lacks its users and directives");
+                }
                 if (group.getValue().restorable().isEmpty()) {
                     defects.add("the group " + group.getKey() + " lacks a snapshot, or the files of a shard");
                 }

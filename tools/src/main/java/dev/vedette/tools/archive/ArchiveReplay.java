@@ -71,13 +71,18 @@ public record ArchiveReplay(OpenArchive open, Archive archive, GroupHistory hist
             throw unavailable(open, ranges, second);
         }
         String id = able.getFirst();
+        long latest = Objects.requireNonNull(ranges.get(id)).getLast().last();
+        List<String> missing = open.missingParts(id, latest);
+        if (second == Timeline.END && !missing.isEmpty()) {
+            throw ToolException.damaged(String.join("; ", missing)
+                    + ". Nothing was changed. To accept the loss of the later writes, pass --until "
+                    + Timeline.format(latest));
+        }
         return new ArchiveReplay(
                 open,
                 new Archive(open.store(), id),
                 Objects.requireNonNull(open.groups().get(id)),
-                second == Timeline.END
-                        ? Objects.requireNonNull(ranges.get(id)).getLast().last()
-                        : second);
+                second == Timeline.END ? latest : second);
     }
 
     private static ToolException unavailable(
@@ -87,7 +92,7 @@ public record ArchiveReplay(OpenArchive open, Archive archive, GroupHistory hist
                 .map(OpenArchive::describe)
                 .collect(Collectors.joining(", and "));
         List<String> missing = ranges.keySet().stream()
-                .flatMap(id -> open.missingParts(id).stream())
+                .flatMap(id -> open.missingParts(id, 0).stream())
                 .toList();
         return ToolException.refused(
                 "cannot restore" + (second == Timeline.END ? "" : " to " + Timeline.format(second)) + ". "

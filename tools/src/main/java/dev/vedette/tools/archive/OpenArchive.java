@@ -101,6 +101,8 @@ public record OpenArchive(String address, ObjectStore store, Map<String, GroupHi
             }
             if (ranges.isEmpty()) {
                 out.println("  No restorable time");
+            } else if (!missingParts(id, ranges.getLast().last()).isEmpty()) {
+                out.println("  Later times lack a file");
             }
         });
     }
@@ -109,13 +111,14 @@ public record OpenArchive(String address, ObjectStore store, Map<String, GroupHi
         return "from " + Timeline.format(range.first()) + " to " + Timeline.format(range.last());
     }
 
-    /** Returns a sentence for each segment whose predecessor is gone. */
-    List<String> missingParts(String groupId) {
+    /** Returns a sentence for each segment from after this second whose predecessor is gone. */
+    List<String> missingParts(String groupId, long second) {
         Archive archive = new Archive(store, groupId);
         List<String> missing = new ArrayList<>();
         Objects.requireNonNull(groups.get(groupId))
                 .shards()
-                .forEach((shardId, shard) -> shard.orphans()
+                .forEach((shardId, shard) -> shard.orphans().stream()
+                        .filter(segment -> segment.since() > second)
                         .forEach(segment -> missing.add("the segment that ends at offset " + segment.from() + " and at "
                                 + Timeline.format(segment.since()) + " is missing, before "
                                 + archive.nameOf(shardId, segment))));

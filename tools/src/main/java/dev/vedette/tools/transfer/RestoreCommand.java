@@ -79,7 +79,10 @@ public final class RestoreCommand extends Tool {
     @Option(names = "--allow-partial", description = RestoreRequest.ALLOW_PARTIAL)
     private boolean allowPartial;
 
-    @Option(names = "--undo", description = "Put back only the data that a transfer changed, from its backup.")
+    @Option(
+            names = "--undo",
+            description =
+                    "Put back only the databases that a transfer changed, from its backup. Later writes to them are lost.")
     private boolean undo;
 
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")

@@ -160,7 +160,8 @@ public record SiteRules(
         PeerSite other = followed();
         long millis = dataMillis(masters);
         if (!reachable) {
-            throw new Refusal("The other group is unreachable. If it is lost, use 'vedette group promote'.");
+            throw new Refusal(
+                    "The other group is unreachable, or refuses this one; see 'vedette status'. Only if it is lost, use 'vedette group promote'.");
         } else if (other == null) {
             throw new Refusal("This group does not follow the other one now. See 'vedette status'.");
         } else if (millis == 0) {

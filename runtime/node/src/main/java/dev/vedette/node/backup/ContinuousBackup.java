@@ -1,12 +1,15 @@
 package dev.vedette.node.backup;
 
 import dev.vedette.archive.Archive;
+import dev.vedette.archive.Part;
 import dev.vedette.file.Directories;
 import dev.vedette.node.feed.Dialer;
 import dev.vedette.node.feed.Worker;
 import dev.vedette.store.StreamAccess;
 import dev.vedette.topology.Group;
+import dev.vedette.topology.MapJson;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +71,12 @@ public final class ContinuousBackup {
             archive = new Archive(BackupSettings.location(target).open(), spool.archive.groupId());
         }
         return archive;
+    }
+
+    /** Adds the group's settings to the spool, as those from this second on. Blocks. */
+    void saveSettings(Group current, long second) throws IOException {
+        Path file = Files.writeString(spool.newFile(), MapJson.write(current.settings()));
+        spool.add(Archive.SETTINGS, new Part.Settings(second, current.revision(), Archive.crcOf(file)), file);
     }
 
     String uploadProblem() {

@@ -7,7 +7,6 @@ import dev.vedette.node.feed.CommittedFeed;
 import dev.vedette.node.feed.Dialer;
 import dev.vedette.node.feed.Worker;
 import dev.vedette.topology.Group;
-import dev.vedette.topology.MapJson;
 import dev.vedette.topology.TimeMark;
 import dev.vedette.wire.resp.RespEncoder;
 import io.vertx.core.buffer.Buffer;
@@ -168,8 +167,7 @@ final class SegmentWriter {
             long changed = group.history().isEmpty() || savedSettings == null
                     ? second
                     : group.history().getLast().atMs() / 1000;
-            Path file = Files.writeString(backup.spool.newFile(), MapJson.write(group.settings()));
-            backup.spool.add(Archive.SETTINGS, new Part.Settings(changed, group.revision(), Archive.crcOf(file)), file);
+            backup.saveSettings(group, changed);
             savedSettings = group.settings();
         }
     }

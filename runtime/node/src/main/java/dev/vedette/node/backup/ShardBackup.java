@@ -80,12 +80,13 @@ final class ShardBackup {
         awaitedOffset = Long.MAX_VALUE;
     }
 
-    /** Waits until the link has changed, but no longer than this. */
-    synchronized void awaitOtherLink(Head head, Duration limit) throws InterruptedException {
+    /** Waits for this time and returns true, or returns false as soon as the link has changed. */
+    synchronized boolean keepsLink(Head head, Duration limit) throws InterruptedException {
         long endNanos = System.nanoTime() + limit.toNanos();
         while (link == head.link && endNanos - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
         }
+        return link == head.link;
     }
 
     /** Records whether the archive leads from a snapshot to this segment. */

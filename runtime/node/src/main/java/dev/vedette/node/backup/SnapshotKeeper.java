@@ -26,6 +26,9 @@ record SnapshotKeeper(ContinuousBackup backup, ShardBackup shard, StreamAccess s
     private static final Duration SNAPSHOT_AGE_MAX = Duration.ofHours(6);
     private static final Duration CHECK_INTERVAL_MAX = Duration.ofMinutes(10);
 
+    /** Between two checks, one request finds out whether the target has lost its files. */
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
+
     /** A longer stream than this, and than the last snapshot, is worth a new snapshot. */
     private static final long STREAM_BYTES_MIN = 64 << 20;
 
@@ -51,7 +54,13 @@ record SnapshotKeeper(ContinuousBackup backup, ShardBackup shard, StreamAccess s
             archive.pruneOthers(lead.get().map().shards().keySet(), oldestSecond);
         }
         worker.succeeded();
-        shard.awaitOtherLink(head, Collections.min(List.of(retention.dividedBy(2), CHECK_INTERVAL_MAX)));
+        Duration left = Collections.min(List.of(retention.dividedBy(2), CHECK_INTERVAL_MAX));
+        while (shard.keepsLink(head, Collections.min(List.of(left, PROBE_INTERVAL)))) {
+            left = left.minus(PROBE_INTERVAL);
+            if (!left.isPositive() || !archive.has(shard.shardId, plan.get().snapshot())) {
+                return;
+            }
+        }
     }
 
     private static boolean isDue(Part.Snapshot snapshot, Part.Segment head, Map<Part, Long> sizes, Duration retention) {
@@ -72,6 +81,7 @@ record SnapshotKeeper(ContinuousBackup backup, ShardBackup shard, StreamAccess s
             }
             Part.Snapshot snapshot = new Part.Snapshot(second, feed.replid(), feed.offset(), crc.getValue());
             archive.store().put(archive.nameOf(shard.shardId, snapshot), file);
+            backup.saveSettings(backup.group.get(), second);
             return snapshot;
         } finally {
             Files.deleteIfExists(file);

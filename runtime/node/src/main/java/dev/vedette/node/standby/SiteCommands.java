@@ -45,7 +45,7 @@ public record SiteCommands(SiteWatch watch) {
         SiteRules before = watch.rules();
         if (!before.group().site().standby()
                 && before.peerTerm() <= before.group().site().term()) {
-            return awaitActive().map("This group is active.");
+            return awaitActive().map("This group is already active. To switch, name a node of the standby.");
         }
         // A commit proves that this group can finish the switch, before the other one stops its writes.
         return watch.commit(_ -> null)

@@ -41,6 +41,7 @@ public final class SiteState {
         period = group == null ? "" : site.period(group.id());
         hasReaders = group != null && group.hasStreamReaders();
         slots = owned;
+        standbyMillis = site.standby() ? 0 : standbyMillis;
         setPositions(positions);
     }
 
